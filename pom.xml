@@ -89,6 +89,7 @@
     <module>strategies/expression</module>
     <module>strategies/load</module>
     <module>strategies/node</module>
+    <module>strategies/gang</module>
     <module>strategies/leastloaded</module>
     <module>strategies/random</module>
     <module>strategies/spread</module>

@@ -16,7 +16,7 @@
 
   <properties>
     <osmia.home>${project.build.directory}/osmia</osmia.home>
-    <osmia.plugins>osmia-addon-git,osmia-addon-images,osmia-addon-reboots,osmia-addon-retire,osmia-addon-baseline,osmia-addon-alerts,osmia-addon-vault,osmia-constraint-engine,osmia-constraint-expression,osmia-constraint-node,osmia-executor-docker,osmia-executor-podman,osmia-executor-process,osmia-metric-load,osmia-strategy-binpack,osmia-strategy-leastloaded,osmia-strategy-random,osmia-strategy-spread,osmia-addon-routes</osmia.plugins>
+    <osmia.plugins>osmia-addon-git,osmia-addon-images,osmia-addon-reboots,osmia-addon-retire,osmia-addon-baseline,osmia-addon-alerts,osmia-addon-vault,osmia-constraint-engine,osmia-constraint-expression,osmia-constraint-node,osmia-executor-docker,osmia-executor-podman,osmia-executor-process,osmia-metric-load,osmia-strategy-binpack,osmia-strategy-gang,osmia-strategy-leastloaded,osmia-strategy-random,osmia-strategy-spread,osmia-addon-routes</osmia.plugins>
     <osmia.stage>${project.build.directory}/stage</osmia.stage>
   </properties>
 
@@ -113,6 +113,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-git</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-images</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-gang</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-leastloaded</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-random</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId></dependency>

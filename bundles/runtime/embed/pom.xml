@@ -66,6 +66,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-addon-images</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-metric-load</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-binpack</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-gang</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-leastloaded</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-random</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId></dependency>

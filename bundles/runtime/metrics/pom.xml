@@ -21,6 +21,8 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-transport</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-text</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-wire</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-pluginhost</artifactId></dependency>
+    <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <!-- Inside this bundle, see bnd.bnd. -->
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><scope>provided</scope></dependency>

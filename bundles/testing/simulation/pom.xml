@@ -43,6 +43,7 @@
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-scheduler</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-store</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-volumerecords</artifactId></dependency>
+    <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-gang</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-leastloaded</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-strategy-spread</artifactId></dependency>
     <dependency><groupId>io.osmia</groupId><artifactId>osmia-csivolumes</artifactId></dependency>

@@ -25,6 +25,7 @@
     <configfile finalname="osmia/plugins/osmia-addon-images.jar" override="true">mvn:io.osmia/osmia-addon-images/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-metric-load.jar" override="true">mvn:io.osmia/osmia-metric-load/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-strategy-binpack.jar" override="true">mvn:io.osmia/osmia-strategy-binpack/${project.version}</configfile>
+    <configfile finalname="osmia/plugins/osmia-strategy-gang.jar" override="true">mvn:io.osmia/osmia-strategy-gang/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-strategy-leastloaded.jar" override="true">mvn:io.osmia/osmia-strategy-leastloaded/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-strategy-random.jar" override="true">mvn:io.osmia/osmia-strategy-random/${project.version}</configfile>
     <configfile finalname="osmia/plugins/osmia-strategy-spread.jar" override="true">mvn:io.osmia/osmia-strategy-spread/${project.version}</configfile>

@@ -5,6 +5,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import io.grpc.StatusRuntimeException;
 import io.osmia.embed.EmbeddedNode;
 import io.osmia.settings.node.NodeSetting;
+import io.osmia.shell.offline.NodeDiagnosis;
 import io.osmia.transport.SocketFile;
 import io.osmia.wire.osmia.ListProblemsRequest;
 import io.osmia.wire.osmia.ProblemsGrpc;
@@ -12,7 +13,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
@@ -23,11 +23,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.logging.Logger;
 
 /**
@@ -36,11 +31,7 @@ import java.util.logging.Logger;
  */
 final class DiagnosisSocket implements AutoCloseable {
 
-    static final List<String> LEVELS = List.of("error", "warn", "info", "debug");
-
-    private static final String NAME = "node.sock";
     private static final int LONGEST_REQUEST = 16;
-    private static final int ANSWER_SECONDS = 20;
 
     private final EmbeddedNode node;
     private final List<String> flags;
@@ -52,24 +43,8 @@ final class DiagnosisSocket implements AutoCloseable {
         Thread.ofPlatform().name("diagnosis").daemon().start(this::listen);
     }
 
-    static String ask(Path stateDir, String request) throws IOException, InterruptedException {
-        Path path = stateDir.resolve(NAME);
-        try (SocketChannel socket = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
-            socket.write(UTF_8.encode(request));
-            FutureTask<byte[]> answer =
-                    new FutureTask<>(Channels.newInputStream(socket.shutdownOutput())::readAllBytes);
-            Thread.startVirtualThread(answer);
-            return new String(answer.get(ANSWER_SECONDS, TimeUnit.SECONDS), UTF_8);
-        } catch (IOException | ExecutionException | TimeoutException e) {
-            throw new IOException(
-                    "no node answers at " + path + " (" + Objects.requireNonNullElse(e.getMessage(), "timed out")
-                            + "); see whether it runs, and run this as its user",
-                    e);
-        }
-    }
-
     private void listen() {
-        try (ServerSocketChannel socket = SocketFile.bind(node.stateDir().resolve(NAME), "rw-------")) {
+        try (ServerSocketChannel socket = SocketFile.bind(node.stateDir().resolve(NodeDiagnosis.SOCKET), "rw-------")) {
             while (true) {
                 SocketChannel client = socket.accept();
                 Thread.ofPlatform().name("diagnosis-answer").daemon().start(() -> serve(client));
@@ -89,7 +64,7 @@ final class DiagnosisSocket implements AutoCloseable {
     }
 
     private String answer(String request) {
-        if (LEVELS.contains(request)) {
+        if (NodeDiagnosis.LEVELS.contains(request)) {
             Logging.setLevel(request);
             return "the log level is " + request + " until the node stops";
         }
@@ -140,6 +115,6 @@ final class DiagnosisSocket implements AutoCloseable {
     /** The socket itself ends with the process. */
     @Override
     public void close() {
-        node.stateDir().resolve(NAME).toFile().delete();
+        node.stateDir().resolve(NodeDiagnosis.SOCKET).toFile().delete();
     }
 }

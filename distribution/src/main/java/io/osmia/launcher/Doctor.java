@@ -5,6 +5,7 @@ import io.osmia.embed.flags.CertificateFolder;
 import io.osmia.network.Finding;
 import io.osmia.network.diagnosis.Diagnosis;
 import io.osmia.shell.offline.DoctorFinding;
+import io.osmia.shell.offline.NodeDiagnosis;
 import io.osmia.shell.offline.OfflineCommand;
 import io.osmia.text.HostPort;
 import io.osmia.text.Terminal;
@@ -189,7 +190,7 @@ final class Doctor {
     private void checkLeader() throws InterruptedException {
         String stall;
         try {
-            stall = DiagnosisSocket.ask(stateDir, "stall");
+            stall = NodeDiagnosis.ask(stateDir, "stall");
         } catch (IOException starting) {
             return;
         }

@@ -7,6 +7,7 @@ import io.osmia.embed.flags.UsageException;
 import io.osmia.model.Sha256;
 import io.osmia.os.DurableFiles;
 import io.osmia.settings.node.NodeSetting;
+import io.osmia.shell.offline.NodeDiagnosis;
 import io.osmia.shell.offline.OfflineCommand;
 import io.osmia.text.FileErrors;
 import io.osmia.text.HostPort;
@@ -146,7 +147,7 @@ final class Join {
     /** A manager counts as a worker until it is in the Raft group. */
     private boolean isReady() throws InterruptedException {
         try {
-            String state = DiagnosisSocket.ask(STATE_DIR, "phase");
+            String state = NodeDiagnosis.ask(STATE_DIR, "phase");
             return state.matches(certificates.holdsWorker() ? "READY .*" : "READY (MANAGER|LEADER)");
         } catch (IOException starting) {
             return false;

@@ -5,6 +5,7 @@ import io.osmia.embed.flags.UsageException;
 import io.osmia.model.UnlockKey;
 import io.osmia.raft.StateException;
 import io.osmia.settings.node.NodeSetting;
+import io.osmia.shell.offline.NodeDiagnosis;
 import io.osmia.shell.offline.OfflineCommand;
 import io.osmia.text.Terminal;
 import java.io.IOException;
@@ -66,10 +67,10 @@ public final class OnDisk {
                 new Restore(stateDir, restore, unlockKey(restore.unlockKey, env), out)
                         .run();
             case OfflineCommand.Report report -> new Report(home, stateDir).write(Path.of(report.file), out);
-            case OfflineCommand.LogLevel change when !DiagnosisSocket.LEVELS.contains(change.level) ->
+            case OfflineCommand.LogLevel change when !NodeDiagnosis.LEVELS.contains(change.level) ->
                 throw new UsageException(
-                        "'" + change.level + "' is no level; there are " + String.join(", ", DiagnosisSocket.LEVELS));
-            case OfflineCommand.LogLevel change -> out.println(DiagnosisSocket.ask(stateDir, change.level));
+                        "'" + change.level + "' is no level; there are " + String.join(", ", NodeDiagnosis.LEVELS));
+            case OfflineCommand.LogLevel change -> out.println(NodeDiagnosis.ask(stateDir, change.level));
             case OfflineCommand.Doctor doctor -> {
                 return new Doctor(home, stateDir, out).run(doctor) ? 0 : REFUSED;
             }

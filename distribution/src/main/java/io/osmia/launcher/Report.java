@@ -3,6 +3,7 @@ package io.osmia.launcher;
 import io.osmia.api.program.Program;
 import io.osmia.api.program.ProgramResult;
 import io.osmia.embed.flags.UsageException;
+import io.osmia.shell.offline.NodeDiagnosis;
 import io.osmia.text.TextFile;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -71,7 +72,7 @@ final class Report {
     private void collect() throws InterruptedException {
         add("versions",
                 () -> osmia("version") + "Java " + Runtime.version() + "\n" + output("uname", "-srvm") + Instant.now());
-        add("node", () -> DiagnosisSocket.ask(stateDir, "state"));
+        add("node", () -> NodeDiagnosis.ask(stateDir, "state"));
         add("settings", () -> settings(home) + settings(stateDir));
         add("doctor", () -> osmia("node", "doctor", "--state-dir", stateDir.toString()));
         add("problems", () -> osmia("--socket", socket(), "problem", "ls"));
@@ -79,12 +80,12 @@ final class Report {
         add("plugins", () -> osmia("--socket", socket(), "plugin", "ls"));
         add("installed jars",
                 () -> files(home.resolve("plugins"), ".jar") + "\n" + files(stateDir.resolve("plugins"), ".jar"));
-        add("log", () -> DiagnosisSocket.ask(stateDir, "log"));
+        add("log", () -> NodeDiagnosis.ask(stateDir, "log"));
         if (stateDir.equals(PACKAGED)) {
             add("journal", () -> output("journalctl", "--unit=osmia", "--priority=info", "--lines=1000")
                     .replaceAll("(?m)^.* FINE .*\\n", ""));
         }
-        add("threads", () -> DiagnosisSocket.ask(stateDir, "threads"));
+        add("threads", () -> NodeDiagnosis.ask(stateDir, "threads"));
     }
 
     private void add(String title, Part part) throws InterruptedException {

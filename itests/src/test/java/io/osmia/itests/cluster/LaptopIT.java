@@ -1,6 +1,7 @@
 package io.osmia.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.reboots.Reboots;
 import io.osmia.itests.harness.Cluster;
@@ -16,6 +17,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -166,7 +168,7 @@ class LaptopIT {
 
         try (ServerSocket stranger = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket client = new Socket(local.host(), forward("echo.1", stranger.getLocalPort()).port())) {
-            assertThat(client.getInputStream().read()).isEqualTo(-1);
+            assertThatExceptionOfType(SocketException.class).isThrownBy(client.getInputStream()::read);
             Awaitility.await().atMost(Node.SOON)
                     .untilAsserted(
                             () -> assertThat(dir.resolve("errors")).content().contains("belongs to another program"));

@@ -56,7 +56,7 @@ public final class PluginJars {
                 Enumeration<JarEntry> entries = in.entries();
                 while (entries.hasMoreElements()) {
                     JarEntry entry = entries.nextElement();
-                    if (!entry.getName().equals(JarFile.MANIFEST_NAME)) {
+                    if (!entry.getName().equals(JarFile.MANIFEST_NAME) && !more.containsKey(entry.getName())) {
                         out.putNextEntry(new JarEntry(entry.getName()));
                         try (InputStream content = in.getInputStream(entry)) {
                             content.transferTo(out);

@@ -1,23 +1,31 @@
 package io.osmia.itests.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.secrets.SecretProvider;
 import io.osmia.itests.LongTest;
+import io.osmia.itests.broken.PortHolder;
+import io.osmia.itests.broken.TierPlugin;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
+import io.osmia.itests.harness.Ports;
 import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Tmux;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -178,6 +186,62 @@ class PluginTrialsIT {
         osmia(0, "plugin update " + jar("secret-provider", SecretProvider.class, "2.0.1", "tier"));
         assertThat(osmia(0, "plugin remove tier")).contains("is removed",
                 "warning: web.1, web.2 could not start again");
+    }
+
+    @Test
+    void aRenamedSettingIsNamedUnlessTheJarDeclaresItsFormerName() throws Exception {
+        osmia(0, "plugin install " + jar("filter", NodeFilter.class, "1.0.0", "tier"));
+        osmia(0, "plugin set tier word=class");
+        Map<String, byte[]> renamed =
+                Map.of("OSGI-INF/metatype/c.xml",
+                        TierPlugin.METATYPE.formatted("x").replace("word", "term").getBytes(UTF_8));
+        Path second = jar("filter", NodeFilter.class, "2.0.0", "tier");
+
+        assertThat(osmia(1, "plugin update " + changed(second, Map.of(), renamed)))
+                .contains("would be ignored: version 2.0.0 has no setting word");
+        osmia(0, "plugin update " + changed(second, Map.of("Osmia-Renamed-Settings", "word=term"), renamed));
+        assertThat(osmia(0, "plugin settings tier")).containsPattern("term .* class +cluster");
+    }
+
+    @Test
+    void aComponentGetsThePortOfItsFormerVersionOrTheUpdateIsRolledBack() throws Exception {
+        int port = Ports.free();
+        osmia(0, "plugin install " + listening("1.0.0", port));
+        osmia(0, "plugin update " + listening("2.0.0", port));
+        new Socket(InetAddress.getLoopbackAddress(), port).close();
+
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            assertThat(osmia(1, "plugin update " + listening("3.0.0", taken.getLocalPort())))
+                    .contains("already in use");
+        }
+        new Socket(InetAddress.getLoopbackAddress(), port).close();
+        assertThat(osmia(0, "plugin ls")).containsPattern("tier +filter +2.0.0 +active");
+    }
+
+    @Test
+    void aNewEvaluatorThatWouldStopTasksIsRefused() throws Exception {
+        Path jar = jar("constraint", ConstraintEvaluator.class, "1.0.0", "tier");
+        osmia(0, "plugin install " + jar);
+        create("--constraint acme.tier==gold");
+        osmia(0, "plugin remove tier");
+
+        Path other = jar("constraint", ConstraintEvaluator.class, "2.0.0", "class");
+        for (String flag : List.of("--dry-run ", "")) {
+            assertThat(osmia(1, "plugin install " + flag + other)).contains("would be stopped", "--force");
+        }
+        osmia(0, "plugin install --force " + other);
+    }
+
+    private static Path listening(String version, int port) throws IOException {
+        return changed(jar("filter", NodeFilter.class, version, "tier"),
+                Map.of("Service-Component", "tier.xml,port.xml"),
+                Map.of("port.xml", PortHolder.COMPONENT.formatted(port).getBytes(UTF_8),
+                        PluginJars.entry(PortHolder.class),
+                        PluginJars.code(PortHolder.class)));
+    }
+
+    private static Path changed(Path jar, Map<String, String> headers, Map<String, byte[]> files) throws IOException {
+        return Files.write(Files.createTempFile(dir, "tier", ".jar"), PluginJars.with(jar, headers, files));
     }
 
     private static Tmux terminal() throws Exception {

@@ -25,6 +25,12 @@ public final class ExampleProject {
                 MavenProject.build(Distribution.HOME.resolve("examples").resolve(name), dir, "compile"));
     }
 
+    /** Builds a copy of an example that is a plugin, and returns its jar. For long tests. */
+    public static Path jar(String name, Path dir) throws IOException, InterruptedException {
+        return MavenProject.buildOnline(Distribution.HOME.resolve("examples").resolve(name), dir, Distribution.HOME)
+                .resolve("target/" + name + ".jar");
+    }
+
     /** The command that runs the program. */
     public List<String> command(String mainClass, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(

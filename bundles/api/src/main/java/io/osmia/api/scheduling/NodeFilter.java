@@ -18,7 +18,8 @@ public interface NodeFilter {
 
     /**
      * @param reason reason for users, without the node's name, e.g. {@code outside of maintenance window}
-     * @param lasting {@code true} when the node will never fit; {@code false} when it may fit later
+     * @param lasting {@code false} when the node may fit later by itself; the scheduler then asks again every two seconds while a task
+     *     waits. With {@code true} it asks again after a change of the cluster, or a {@linkplain RetryAware request}
      */
     record Veto(String reason, boolean lasting) {}
 }

@@ -13,8 +13,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  * must not keep references to the records that it gets.
  *
  * <p>To place a group, the scheduler compares all nodes. A {@link RankingStrategy} saves it most of that. A strategy
- * may also implement {@link LoadAware}, {@link TaskAware}, {@link SpecValidator}, {@link ScoringStrategy} and
- * {@link PreemptingStrategy}.
+ * may also implement {@link LoadAware}, {@link TaskAware}, {@link SpecValidator}, {@link ScoringStrategy},
+ * {@link PreemptingStrategy}, {@link GangStrategy} and {@link RetryAware}.
  */
 @ConsumerType
 public interface SchedulingStrategy {

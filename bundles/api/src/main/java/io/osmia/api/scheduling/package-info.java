@@ -1,7 +1,7 @@
 /** The interfaces for scheduling strategies, constraint evaluators and node filters. */
 @Export
 @NullMarked
-@Version("1.7.0")
+@Version("1.8.0")
 package io.osmia.api.scheduling;
 
 import org.jspecify.annotations.NullMarked;

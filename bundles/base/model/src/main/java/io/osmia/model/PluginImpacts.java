@@ -26,7 +26,8 @@ public final class PluginImpacts {
     /** Joins the impacts with the same effect and reason. The worst come first. */
     public static List<PluginImpact> merged(Collection<PluginImpact> impacts) {
         Map<PluginImpact, Set<String>> tasks = new TreeMap<>(
-                Comparator.comparing(PluginImpact::getEffectValue).reversed().thenComparing(PluginImpact::getReason));
+                Comparator.comparing(PluginImpact::getEffectValue).reversed().thenComparing(PluginImpact::getTemporary)
+                        .thenComparing(PluginImpact::getReason));
         impacts.forEach(impact -> tasks.computeIfAbsent(impact, _ -> new TreeSet<>()).addAll(impact.getTasksList()));
         return tasks.entrySet().stream()
                 .map(same -> same.getKey().toBuilder().clearTasks().addAllTasks(same.getValue()).build()).toList();
@@ -35,10 +36,11 @@ public final class PluginImpacts {
     public static String text(PluginImpact impact) {
         String effect = switch (impact.getEffect()) {
             case STOP -> "would be stopped";
-            case NO_NODE -> "would find no node at a restart";
+            case NO_NODE -> impact.getTemporary() ? "would wait at a restart" : "would find no node at a restart";
+            case SETTING_IGNORED -> "a stored setting would be ignored";
             case NO_RESTART, UNRECOGNIZED -> "could not start again";
         };
-        return String.join(", ", impact.getTasksList()) + " " + effect + ": " + impact.getReason();
+        return (String.join(", ", impact.getTasksList()) + " " + effect + ": " + impact.getReason()).strip();
     }
 
     /** The beginning of at least one impact, short enough for the status of a call. */
@@ -48,6 +50,11 @@ public final class PluginImpacts {
         int others = impacts.stream().mapToInt(PluginImpact::getTasksCount).sum() - named.size();
         return text(first.toBuilder().clearTasks().addAllTasks(named).build())
                 + (others == 0 ? "" : " (" + others + " more; --dry-run names all tasks)");
+    }
+
+    /** The impacts for which an update is refused. */
+    public static List<PluginImpact> lasting(Collection<PluginImpact> impacts) {
+        return impacts.stream().filter(impact -> !impact.getTemporary()).toList();
     }
 
     public static boolean stopsTasks(List<PluginImpact> impacts) {

@@ -17,6 +17,11 @@ public interface PluginTrials {
      */
     Optional<Trial> begin(long former);
 
+    /** What follows from the declarations of an installed bundle that has not started. */
+    default List<PluginImpact> beforeStart(long candidate) {
+        return List.of();
+    }
+
     /** One change. Used by one thread. */
     interface Trial extends AutoCloseable {
         /**

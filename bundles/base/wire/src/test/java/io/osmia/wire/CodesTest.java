@@ -1,15 +1,24 @@
 package io.osmia.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.osmia.wire.osmia.Refusals;
 import io.osmia.wire.osmia.UpdateCode;
 import io.osmia.wire.swarmkit.UpdateStatus;
 import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.io.IOException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CodesTest {
+
+    @Test
+    void theProtocolListsEachCode() {
+        assertThat(Refusals.Code.getDescriptor().getValues()).map(EnumValueDescriptor::getName)
+                .containsExactlyInAnyOrderElementsOf(Stream.of(RefusalCode.values()).map(RefusalCode::name).toList());
+    }
 
     @Test
     void aRefusalKeepsItsReasonWithAnyText() {

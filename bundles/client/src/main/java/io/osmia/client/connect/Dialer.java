@@ -22,6 +22,9 @@ final class Dialer implements AutoCloseable {
     /** The limit for one part of a list: the manager holds a whole answer in memory while it sends it. */
     private static final int LARGEST_PART = 16 * 1024 * 1024;
 
+    /** What a stream that nobody reads can hold, as on a node. gRPC's own estimate grows to 8 MiB for each. */
+    private static final int WINDOW = 1 << 20;
+
     private final List<ManagedChannel> open = new ArrayList<>();
     private @Nullable MultiThreadIoEventLoopGroup loop;
 
@@ -41,6 +44,7 @@ final class Dialer implements AutoCloseable {
         ManagedChannel channel = builder.eventLoopGroup(loop())
                 .directExecutor()
                 .disableRetry()
+                .flowControlWindow(WINDOW)
                 .maxInboundMessageSize(LARGEST_ANSWER)
                 .intercept(new LongLists(LARGEST_PART))
                 .build();

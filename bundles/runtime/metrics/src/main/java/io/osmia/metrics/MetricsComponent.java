@@ -58,6 +58,9 @@ public final class MetricsComponent {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     volatile @Nullable RouteTraffic traffic;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
+    volatile @Nullable PluginSnapshots plugins;
+
     private final SchedulingDelay delay;
     private final Defects defects = new Defects();
     private final LogDelays log;
@@ -92,7 +95,7 @@ public final class MetricsComponent {
                 manager != null,
                 leadership != null,
                 Optional.ofNullable(store).map(Store::view),
-                Stream.of(List.of(delay.snapshot()), log.snapshot(), tasks(), problems(), routes())
+                Stream.of(List.of(delay.snapshot()), log.snapshot(), tasks(), problems(), routes(), ofPlugins())
                         .<MetricSnapshot>flatMap(List::stream)
                         .toList());
     }
@@ -105,6 +108,15 @@ public final class MetricsComponent {
 
     private List<MetricSnapshot> routes() {
         return traffic instanceof RouteTraffic leader ? RouteMetrics.of(leader.totals()) : List.of();
+    }
+
+    private List<MetricSnapshot> ofPlugins() {
+        try {
+            return plugins instanceof PluginSnapshots present ? present.all() : List.of();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
     }
 
     private List<MetricSnapshot> tasks() {

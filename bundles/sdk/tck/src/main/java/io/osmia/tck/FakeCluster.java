@@ -3,9 +3,11 @@ package io.osmia.tck;
 import io.osmia.api.NodeFacts;
 import io.osmia.api.ResourceAmounts;
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.GangStrategy;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.pluginhost.checks.StrategyChecks;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -54,24 +56,36 @@ public final class FakeCluster {
 
     /**
      * Places as many tasks of the group as fit, each on the node that is the best one after the task before (rule 4.4.5).
-     * Returns how many each node got, by node id.
+     * Returns how many each node got, by node id; nothing if a {@link GangStrategy} refuses these nodes.
      */
     public SortedMap<String, Integer> place(TaskGroup group) {
+        FakeCluster trial = new FakeCluster(strategy);
+        nodes.forEach((id, node) -> trial.nodes.put(id, node.copy()));
+        List<NodeFacts> chosen = trial.assign(group);
+        SortedMap<String, Integer> placed = new TreeMap<>();
+        if (chosen.isEmpty() || !(strategy instanceof GangStrategy gang) || gang.accepts(group, chosen)) {
+            nodes.putAll(trial.nodes);
+            chosen.forEach(node -> placed.merge(node.id(), 1, Integer::sum));
+        }
+        return Collections.unmodifiableSortedMap(placed);
+    }
+
+    private List<NodeFacts> assign(TaskGroup group) {
         PriorityQueue<Candidate> candidates = new PriorityQueue<>(
                 strategy.order(group).thenComparing(candidate -> candidate.node().id()));
         nodes.values().stream()
                 .filter(node -> node.fits(group.reservation()))
                 .forEach(node -> candidates.add(candidate(node, group.serviceId())));
-        SortedMap<String, Integer> placed = new TreeMap<>();
+        List<NodeFacts> chosen = new ArrayList<>();
         for (int task = 0; task < group.size() && !candidates.isEmpty(); task++) {
             FakeNode node = Objects.requireNonNull(nodes.get(candidates.remove().node().id()));
             node.add(group);
-            placed.merge(node.facts().id(), 1, Integer::sum);
+            chosen.add(node.facts());
             if (node.fits(group.reservation())) {
                 candidates.add(candidate(node, group.serviceId()));
             }
         }
-        return Collections.unmodifiableSortedMap(placed);
+        return chosen;
     }
 
     /** The nodes as a strategy sees them when it places tasks of this service. */

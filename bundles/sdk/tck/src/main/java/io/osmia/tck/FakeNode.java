@@ -30,6 +30,17 @@ final class FakeNode {
         this.available = facts.described();
     }
 
+    FakeNode copy() {
+        FakeNode copy = new FakeNode(facts);
+        copy.tasks.putAll(tasks);
+        copy.services.addAll(services);
+        copy.images.addAll(images);
+        copy.load = load;
+        copy.activeTasks = activeTasks;
+        copy.available = available;
+        return copy;
+    }
+
     NodeFacts facts() {
         return facts;
     }

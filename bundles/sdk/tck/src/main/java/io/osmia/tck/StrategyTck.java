@@ -63,6 +63,13 @@ public abstract class StrategyTck {
     }
 
     @Test
+    void aGangStrategyRepeatsItsAnswers() throws Exception {
+        SchedulingStrategy strategy = open();
+        require(StrategyChecks.acceptance(strategy, strategy));
+        require(StrategyChecks.acceptance(strategy, open()));
+    }
+
+    @Test
     void placesAllTasksThatFit() throws Exception {
         for (TaskGroup group : Samples.groups()) {
             FakeCluster cluster = new FakeCluster(open());

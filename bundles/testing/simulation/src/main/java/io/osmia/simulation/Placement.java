@@ -9,6 +9,7 @@ import io.osmia.scheduler.PlacementRules;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.PluginSet;
+import io.osmia.strategy.gang.AllOrNothing;
 import io.osmia.strategy.leastloaded.LeastLoadedStrategy;
 import io.osmia.strategy.spread.SpreadStrategy;
 import io.osmia.wire.swarmkit.Node;
@@ -26,6 +27,7 @@ final class Placement implements PlacementRules {
         SchedulingStrategy spread = new SpreadStrategy();
         builder.strategy(new InstalledPlugin<>(spread, spread.name(), version, 1));
         builder.strategy(new InstalledPlugin<>(new LeastLoadedStrategy(), "least-loaded", version, 3));
+        builder.strategy(new InstalledPlugin<>(new AllOrNothing(), "gang", version, 4));
         ConstraintEvaluator node = new NodeConstraints();
         InstalledPlugin<ConstraintEvaluator> installed = new InstalledPlugin<>(node, "node", version, 2);
         node.keys().forEach(key -> builder.evaluator(key, installed));

@@ -8,6 +8,7 @@ import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
 import io.osmia.settings.Priority;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.store.By;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
@@ -16,6 +17,7 @@ import io.osmia.store.View;
 import io.osmia.volumerecords.DataScheduling;
 import io.osmia.volumerecords.DataUse;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +46,9 @@ final class PriorityRules {
                 continue;
             }
             if (Displacement.isVictim(task) && !Displacement.isVictim(former)) {
-                victims.add(task);
+                if (!isReleasedByItsGang(cluster, commit.after(), task)) {
+                    victims.add(task);
+                }
             } else if (!victims.isEmpty()) {
                 List<Task> staying = commit.before().find(Table.TASKS, By.ALL).stream()
                         .map(other -> earlier.getOrDefault(other.getId(), other)).filter(other -> stays(other, task))
@@ -58,6 +62,30 @@ final class PriorityRules {
             earlier.put(task.getId(), task);
         }
         Rules.require(victims.isEmpty(), "a victim gives way to a task", victims);
+    }
+
+    /** Whether the victim gives way to a member of a gang that still waits; then rule 4.4.17 has to hold instead. */
+    private boolean isReleasedByItsGang(SimulatedCluster cluster, View view, Task victim) {
+        List<Task> waiting = view.find(Table.TASKS, By.ALL).stream()
+                .filter(task -> TaskFacts.isWanted(task) && task.getNodeId().isEmpty() && isGang(view, task)).toList();
+        Task member = waiting.stream()
+                .filter(task -> Displacement.displacer(victim).orElseThrow().equals(Displacement.name(task)))
+                .findFirst().orElse(null);
+        if (member == null) {
+            return false;
+        }
+        String what = Rules.slot(victim) + " on " + victim.getNodeId() + " gives way to " + Rules.slot(member);
+        cluster.history().add("  %s", what);
+        preemptions.add(what);
+        Rules.require(waiting.stream().anyMatch(task -> task.getServiceId().equals(victim.getServiceId())),
+                "only an incomplete gang gives way to another", what);
+        Rules.require(priority(view, victim) <= priority(view, member), "no gang gives way to a lower priority", what);
+        return true;
+    }
+
+    private static boolean isGang(View view, Task task) {
+        return view.get(Table.SERVICES, task.getServiceId()) instanceof Service service
+                && "gang".equals(service.getSpec().getAnnotations().getLabelsMap().get(ServiceSettings.STRATEGY.key()));
     }
 
     /** A successor that cannot give way needs no room beside an equal predecessor. */

@@ -198,7 +198,7 @@ class PlanTest {
         assertThatThrownBy(() -> plan(PlanChange.newBuilder().setNodeDown("x")))
                 .hasMessageContaining("node x not found");
         assertThatThrownBy(() -> plan(PlanChange.newBuilder().setStrategy("x")))
-                .hasMessageContaining("the leader has least-loaded, spread");
+                .hasMessageContaining("the leader has gang, least-loaded, spread");
         assertThatThrownBy(() -> plan(
                 PlanChange.newBuilder().setAddNodes(AddedNodes.newBuilder().setLikeNodeId("a").setCount(-1))))
                 .hasMessageContaining("not 4294967295");

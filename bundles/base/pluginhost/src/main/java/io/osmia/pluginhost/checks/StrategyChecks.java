@@ -1,6 +1,7 @@
 package io.osmia.pluginhost.checks;
 
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.GangStrategy;
 import io.osmia.api.scheduling.LoadAware;
 import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.api.scheduling.PackingStrategy;
@@ -14,12 +15,14 @@ import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.api.scheduling.VictimSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Tries a strategy on {@link Samples}. Each check returns the first flaw, and passes on the exceptions of the strategy. */
 public final class StrategyChecks {
@@ -40,6 +43,7 @@ public final class StrategyChecks {
                 .or(() -> scores(strategy))
                 .or(() -> victimOrder(strategy, strategy))
                 .or(() -> refusals(strategy))
+                .or(() -> acceptance(strategy, strategy))
                 .or(() -> fast(strategy));
     }
 
@@ -66,6 +70,20 @@ public final class StrategyChecks {
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Checks that a gang strategy repeats its answers: a plan has to agree with the placement.
+     *
+     * @param other is asked after the strategy; may be the same instance
+     */
+    public static Optional<Flaw> acceptance(SchedulingStrategy strategy, SchedulingStrategy other) {
+        if (!(strategy instanceof GangStrategy first && other instanceof GangStrategy second)) {
+            return Optional.empty();
+        }
+        return find("its acceptance of the same nodes changes", group -> Samples.nodes().stream()
+                .flatMap(node -> Stream.of(List.of(node), Collections.nCopies(group.size(), node)))
+                .filter(nodes -> first.accepts(group, nodes) != second.accepts(group, nodes)).findFirst());
     }
 
     /** The candidate with only those optional inputs that the strategy asks for. */

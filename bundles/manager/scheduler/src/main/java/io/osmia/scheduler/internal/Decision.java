@@ -1,6 +1,8 @@
 package io.osmia.scheduler.internal;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.availability.StopGate;
+import io.osmia.model.StopCause;
 import io.osmia.model.TaskFacts;
 import io.osmia.model.VolumeWait;
 import io.osmia.scheduler.internal.filter.VolumeFilter;
@@ -12,6 +14,8 @@ import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.Volume;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,8 +82,19 @@ sealed interface Decision {
      *
      * @param nodeVersion version of the node when the decision was made
      * @param room null if the task fits without a preemption
+     * @param inGang whether it is only written together with the other such decisions for its service
      */
-    record Assign(Task task, long nodeVersion, @Nullable Room room) implements Decision {
+    record Assign(Task task, long nodeVersion, @Nullable Room room, boolean inGang) implements Decision {
+
+        Assign(Task task, long nodeVersion, @Nullable Room room) {
+            this(task, nodeVersion, room, false);
+        }
+
+        /** Whether {@link #write} would succeed, as far as that shows without the earlier decisions of the round. */
+        boolean isPossible(Tx tx) {
+            return tx.get(Table.TASKS, task.getId()) instanceof Task stored && waits(stored, task) && holds(tx)
+                    && (room == null || room.storedVictims(tx, task).isPresent());
+        }
 
         @Override
         public boolean makeRoom(Tx tx, Task.Builder changed) {
@@ -128,6 +143,23 @@ sealed interface Decision {
         @Override
         public String describe() {
             return "reason why task " + task.getId() + " waits";
+        }
+    }
+
+    /** The running tasks of other gangs stop, so that the gang of this waiting task becomes complete (rule 4.4.17). */
+    record Release(Task task, List<Task> victims) implements Decision {
+        @Override
+        public boolean write(Tx tx, Timestamp time) {
+            List<Task> stored =
+                    victims.stream().flatMap(victim -> Stream.ofNullable(tx.get(Table.TASKS, victim.getId())))
+                            .filter(victim -> !Room.isStopping(victim)).toList();
+            return StopGate.pass(tx, StopCause.PREEMPTION, stored,
+                    permit -> stored.forEach(victim -> permit.displace(victim, task))).isEmpty();
+        }
+
+        @Override
+        public String describe() {
+            return "room for the gang of task " + task.getId();
         }
     }
 

@@ -51,7 +51,7 @@ final class Explainer {
         Pipeline common =
                 Pipeline.of(task, ExecutorNeed.of(task.getSpec()), group.underlay(), group.forPlugins(), plugins,
                         containment::setAside,
-                        node -> group.candidate(node, failures, Instant.EPOCH), tracker);
+                        node -> group.candidate(node, failures, Instant.EPOCH), tracker, _ -> {});
         Pipeline pipeline = VolumeUse.of(view).filter(task).map(common::and).orElse(common);
 
         SortedMap<String, List<Objection>> objections = new TreeMap<>();

@@ -2,6 +2,7 @@ package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.ConstraintEvaluator;
 import io.osmia.api.scheduling.NodeFilter;
+import io.osmia.api.scheduling.RetryAware;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.pluginhost.InstalledPlugin;
 import io.osmia.pluginhost.PluginCode;
@@ -52,6 +53,7 @@ public final class PlacementPlugins {
     private long withheld = NO_BUNDLE;
     private List<Registration> keptFilters = List.of();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> retries = new CopyOnWriteArrayList<>();
     private volatile ConstraintCompiler current = new ConstraintCompiler(PluginSet.EMPTY);
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
@@ -108,6 +110,12 @@ public final class PlacementPlugins {
         return () -> listeners.remove(listener);
     }
 
+    /** Calls the listener when a plugin asks for a retry, on the plugin's thread. */
+    AutoCloseable onRetry(Runnable listener) {
+        retries.add(listener);
+        return () -> retries.remove(listener);
+    }
+
     @Reference(service = AnyService.class, target = PluginServices.STRATEGIES, cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC, policyOption = ReferencePolicyOption.GREEDY)
     void addStrategy(Object strategy, ServiceReference<?> reference) {
         @Nullable InstalledPlugin<SchedulingStrategy> installed =
@@ -149,6 +157,10 @@ public final class PlacementPlugins {
 
     private void add(String kind, ServiceReference<?> reference, InstalledPlugin<?> plugin,
             Consumer<PluginSet.Builder> part) {
+        if (plugin.plugin() instanceof RetryAware aware) {
+            PluginCode.failureOf(() -> aware.retryWith(() -> retries.forEach(Runnable::run)))
+                    .ifPresent(e -> LOG.error("{} throws in retryWith, and cannot ask for retries", plugin.label(), e));
+        }
         synchronized (lock) {
             registrations.put(plugin.serviceId(), new Registration(plugin.label(),
                     (Long) reference.getProperty(Constants.SERVICE_BUNDLEID), kind.equals("filter"), part));

@@ -1,5 +1,6 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.api.scheduling.NodeFilter.Veto;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.model.ExecutorNeed;
 import io.osmia.model.PluginImpacts;
@@ -8,6 +9,7 @@ import io.osmia.pluginhost.CallTracker;
 import io.osmia.pluginhost.Containment;
 import io.osmia.pluginhost.InstalledPlugin;
 import io.osmia.pluginhost.PluginCode;
+import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
@@ -27,9 +29,11 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -61,12 +65,13 @@ record PlacementSurvey(View view, ConstraintCompiler plugins, Containment blocke
             return;
         }
         FailureMemory failures = new FailureMemory();
+        Set<String> temporary = new HashSet<>();
         Pipeline pipeline = Pipeline.of(group.sample(), ExecutorNeed.of(spec.getTask()), group.underlay(),
                 group.forPlugins(), plugins, blocked::setAside,
-                node -> group.candidate(node, failures, Instant.EPOCH), tracker);
-        Map<String, Optional<String>> vetoes = new HashMap<>();
-        Function<Node, Optional<String>> vetoAt =
-                node -> vetoes.computeIfAbsent(node.getId(), _ -> veto(pipeline, group, node));
+                node -> group.candidate(node, failures, Instant.EPOCH), tracker, temporary::add);
+        Map<String, Optional<Veto>> vetoes = new HashMap<>();
+        Function<Node, Optional<Veto>> vetoAt =
+                node -> vetoes.computeIfAbsent(node.getId(), _ -> veto(pipeline, temporary, group, node));
 
         for (Task task : group.tasks()) {
             Node own = view.get(Table.NODES, task.getNodeId());
@@ -78,20 +83,29 @@ record PlacementSurvey(View view, ConstraintCompiler plugins, Containment blocke
                 impacts.put(task.getId(), PluginImpacts.of(task, PluginImpact.Effect.STOP, on(own, why)));
                 continue;
             }
-            Optional<String> why = unplaceable.or(() -> vetoAt.apply(own));
-            boolean movable =
-                    why.isPresent() && unplaceable.isEmpty() && !global && !DataScheduling.returns(view, task);
-            if (why.isPresent()
-                    && !(movable && view.find(Table.NODES, By.ALL).stream().map(vetoAt).anyMatch(Optional::isEmpty))) {
-                impacts.put(task.getId(), PluginImpacts.of(task, PluginImpact.Effect.NO_NODE, why.get()));
+            Optional<Veto> why = unplaceable.map(reason -> new Veto(reason, true)).or(() -> vetoAt.apply(own));
+            if (why.isEmpty()) {
+                continue;
+            }
+            boolean movable = unplaceable.isEmpty() && !global && !DataScheduling.returns(view, task);
+            List<Optional<Veto>> ofNodes =
+                    movable ? view.find(Table.NODES, By.ALL).stream().map(vetoAt).toList() : List.of(why);
+            if (ofNodes.stream().allMatch(Optional::isPresent)) {
+                impacts.put(task.getId(),
+                        PluginImpacts.of(task, PluginImpact.Effect.NO_NODE, why.get().reason()).toBuilder()
+                                .setTemporary(ofNodes.stream().anyMatch(veto -> !veto.orElseThrow().lasting()))
+                                .build());
             }
         }
     }
 
-    private Optional<String> veto(Pipeline pipeline, Group group, Node node) {
+    /** @param temporary the pipeline adds the filters that refuse a node only for now */
+    private Optional<Veto> veto(Pipeline pipeline, Set<String> temporary, Group group, Node node) {
         List<Task> others = others(group, node);
-        return pipeline.objections(Explainer.state(node, others), others).stream().findFirst()
-                .map(objection -> on(node, objection.text()));
+        temporary.clear();
+        List<Objection> objections = pipeline.objections(Explainer.state(node, others), others);
+        boolean lasting = objections.stream().anyMatch(objection -> !temporary.contains(objection.filter()));
+        return objections.stream().findFirst().map(first -> new Veto(on(node, first.text()), lasting));
     }
 
     private List<Task> others(Group group, Node node) {

@@ -120,7 +120,8 @@ public final class PlacementTrials implements PluginTrials {
         }
 
         private static boolean isWorse(PluginImpact after, @Nullable PluginImpact before) {
-            return before == null || after.getEffectValue() > before.getEffectValue();
+            return before == null || after.getEffectValue() > before.getEffectValue()
+                    || (before.getTemporary() && !after.getTemporary());
         }
 
         private PluginSet with(List<ServiceReference<?>> services, CallTracker tracker) {

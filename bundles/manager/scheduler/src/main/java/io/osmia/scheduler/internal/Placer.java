@@ -81,13 +81,18 @@ record Placer(Round round) {
                     : GroupOutcome.of(group, Strategies.BUILT_IN, TaskStatuses.noNode(group.tasks(), reason, false),
                             List.of());
             case Strategies.Ready strategy -> {
-                GroupOutcome outcome = DataScheduling.binds(round.view, group.sample())
-                        ? followData(group, strategy, tracker)
-                        : choose(group, DataFilter.NONE, strategy, tracker);
+                GroupOutcome outcome = Gang.includes(group, strategy)
+                        ? new Gang(round, strategy, tracker, all -> asManyAsFit(all, strategy, tracker)).place(group)
+                        : asManyAsFit(group, strategy, tracker);
                 round.plugins().worked(group, strategy);
                 yield outcome;
             }
         };
+    }
+
+    private GroupOutcome asManyAsFit(Group group, Strategies.Ready strategy, CallTracker tracker) {
+        return DataScheduling.binds(round.view, group.sample()) ? followData(group, strategy, tracker)
+                : choose(group, DataFilter.NONE, strategy, tracker);
     }
 
     /** Tasks with local data go to the nodes that have them. The strategy chooses for the others. */

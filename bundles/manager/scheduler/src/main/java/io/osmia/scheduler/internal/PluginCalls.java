@@ -40,6 +40,7 @@ final class PluginCalls {
     private final String reasons;
     private final NodeLoads loads;
     private final ServiceFaults faults = new ServiceFaults();
+    private final Retries retries = new Retries();
     private final ExecutorNeeds needs = new ExecutorNeeds();
 
     /** Most groups of a turn name the same strategies. Null after a fault or a turn, so that no replaced plugin stays reachable. */
@@ -72,7 +73,11 @@ final class PluginCalls {
         return Pipeline.of(
                 task, needs.of(task.getSpec()), group.underlay(), group.forPlugins(), plugins.get(),
                 filter -> isSkipped(filter, group),
-                candidates, tracker);
+                candidates, tracker, _ -> retries.request());
+    }
+
+    Retries retries() {
+        return retries;
     }
 
     ServiceFaults faults() {

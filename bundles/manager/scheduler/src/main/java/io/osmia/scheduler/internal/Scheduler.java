@@ -84,6 +84,7 @@ public final class Scheduler implements Reconciler {
     private final Set<String> preassignedDue = new LinkedHashSet<>();
     private final Containment containment;
     private final ServiceFaults faults;
+    private final Retries retries;
 
     /** False in a dry run, which logs no placements and has to come to an end. */
     private final boolean live;
@@ -129,6 +130,7 @@ public final class Scheduler implements Reconciler {
         PluginCalls calls =
                 new PluginCalls(containment, plugins, attempts, "'osmia plugin ls --all' says why", loads);
         this.faults = calls.faults();
+        this.retries = calls.retries();
         this.setup = new Round.Setup(failures, calls, time, former, priorities);
     }
 
@@ -167,6 +169,11 @@ public final class Scheduler implements Reconciler {
     /** Retries all pending tasks, because a plugin was installed or removed, or the load was measured. */
     public void inputsChanged() {
         everythingDue();
+    }
+
+    /** Retries all pending tasks soon, because a plugin has asked for it. */
+    public void retryRequested() {
+        retries.request();
     }
 
     @Override
@@ -310,7 +317,11 @@ public final class Scheduler implements Reconciler {
 
     @Override
     public @Nullable Instant deadline() {
-        return isDue() ? notBefore : faults.retryAt();
+        if (isDue()) {
+            return notBefore;
+        }
+        // The retry comes within seconds, and then looks at the faults too.
+        return live && retries.dueAt() instanceof Instant retry ? retry : faults.retryAt();
     }
 
     private boolean isDue() {
@@ -320,6 +331,9 @@ public final class Scheduler implements Reconciler {
     @Override
     public Result decide(View view, Instant now) {
         if (live && faults.expire(now)) {
+            everythingDue();
+        }
+        if (live && retries.takeDue(now)) {
             everythingDue();
         }
         if (!isDue() || now.isBefore(notBefore)) {
@@ -416,7 +430,7 @@ public final class Scheduler implements Reconciler {
                 fold(stored, now);
                 // Other tasks may have been refused because of the dropped placement.
                 everythingDue();
-            } else if (decision instanceof Decision.Refuse) {
+            } else if (decision instanceof Decision.Refuse || decision instanceof Decision.Release) {
                 keepWaiting(stored, now);
             } else {
                 fold(stored, now);

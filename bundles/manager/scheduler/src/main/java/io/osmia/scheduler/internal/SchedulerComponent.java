@@ -10,6 +10,7 @@ import io.osmia.store.loop.StoreLoop;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -33,6 +34,9 @@ public final class SchedulerComponent implements PluginFaults {
     private final Scheduler scheduler;
     private final StoreLoop loop;
     private final AutoCloseable listening;
+    private final AutoCloseable retrying;
+    /** Keeps a plugin that asks in a loop from filling the queue. */
+    private final AtomicBoolean retryPosted = new AtomicBoolean();
 
     @Activate
     public SchedulerComponent(
@@ -47,7 +51,17 @@ public final class SchedulerComponent implements PluginFaults {
         scheduler = new Scheduler(plugins::current, attempts, clock.running()::now, loads.notifying(this::retry));
         loop = new StoreLoop("scheduler", store, clock, new Reconciliation(store, leadership.term(), scheduler));
         listening = plugins.onChange(this::retry);
+        retrying = plugins.onRetry(this::retrySoon);
         loop.start();
+    }
+
+    private void retrySoon() {
+        if (retryPosted.compareAndSet(false, true)) {
+            loop.post(() -> {
+                retryPosted.set(false);
+                scheduler.retryRequested();
+            });
+        }
     }
 
     private void retry() {
@@ -69,6 +83,7 @@ public final class SchedulerComponent implements PluginFaults {
     @Deactivate
     public void close() throws Exception {
         listening.close();
+        retrying.close();
         loop.close();
         attempts.close();
     }

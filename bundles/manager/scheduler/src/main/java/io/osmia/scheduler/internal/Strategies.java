@@ -1,6 +1,7 @@
 package io.osmia.scheduler.internal;
 
 import io.osmia.api.scheduling.Candidate;
+import io.osmia.api.scheduling.GangStrategy;
 import io.osmia.api.scheduling.NodeLoad;
 import io.osmia.api.scheduling.NodeTasks;
 import io.osmia.api.scheduling.SchedulingStrategy;
@@ -39,6 +40,16 @@ sealed interface Strategies {
         @Nullable
         InstalledPlugin<SchedulingStrategy> first() {
             return parts.isEmpty() ? null : parts.getFirst().strategy();
+        }
+
+        /** The first strategy that places all tasks or none. */
+        Optional<InstalledPlugin<SchedulingStrategy>> gang() {
+            for (Part part : parts) {
+                if (part.strategy().plugin() instanceof GangStrategy) {
+                    return Optional.of(part.strategy());
+                }
+            }
+            return Optional.empty();
         }
 
         boolean isCombination() {

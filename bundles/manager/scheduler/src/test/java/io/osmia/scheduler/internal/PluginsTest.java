@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -390,6 +391,25 @@ class PluginsTest {
         String task = scene.task("s", spec(1));
         scene.run();
         assertThat(scene.error(task)).isEqualTo("no suitable node (outside of maintenance window on 1 node)");
+    }
+
+    @Test
+    void aTaskIsTriedAgainAfterATemporaryVetoAndThenTheFilterIsLeftAlone() {
+        twoNodes();
+        AtomicBoolean closed = new AtomicBoolean(true);
+        scene.service("s", 1, Map.of());
+        scene.install(scene.builtIn().filter(scene.filter("windows",
+                (_, _) -> Optional.of(new NodeFilter.Veto("outside of maintenance window", false))
+                        .filter(_ -> closed.get()))));
+        scene.start();
+        String task = scene.task("s", spec(1));
+        scene.simulation.advance(Duration.ofMinutes(1));
+        assertThat(scene.error(task)).contains("maintenance window");
+
+        closed.set(false);
+        scene.simulation.advance(Duration.ofSeconds(3));
+        assertThat(scene.nodeOf(task)).isNotEmpty();
+        assertThat(scene.simulation.deadline()).isEmpty();
     }
 
     @Test

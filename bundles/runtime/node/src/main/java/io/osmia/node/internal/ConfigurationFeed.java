@@ -1,5 +1,6 @@
 package io.osmia.node.internal;
 
+import io.osmia.pluginhost.PluginServices;
 import io.osmia.raft.StateException;
 import io.osmia.roles.PluginConfiguration;
 import io.osmia.roles.loops.Defects;
@@ -19,8 +20,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -67,8 +66,6 @@ public final class ConfigurationFeed
     /** These components report an invalid setting as a problem, so one of their own must not turn them off. */
     private static final Set<String> REPORTERS = Set.of("io.osmia.problems", "io.osmia.space");
 
-    private static final Pattern PLUGIN_NAME = Pattern.compile("name\\s*=\\s*\"?([a-z0-9-]+)");
-
     private final ConfigurationAdmin admin;
     private final Defects defects = new Defects();
     private final Settings settings;
@@ -86,6 +83,9 @@ public final class ConfigurationFeed
 
     /** The PIDs of each plugin's components. */
     private final Map<String, Set<String>> pidsOfPlugins = new HashMap<>();
+
+    /** By plugin, the present keys of settings by their former ones. */
+    private final Map<String, Map<String, String>> renamed = new HashMap<>();
 
     /** The cluster's values by plugin and key. */
     private Map<String, Map<String, String>> ofCluster = Map.of();
@@ -119,8 +119,7 @@ public final class ConfigurationFeed
         try {
             Map<String, SortedMap<String, DeclaredSetting>> described = SettingTypes.of(bundle);
             if (!described.isEmpty()) {
-                Matcher plugin = PLUGIN_NAME.matcher(String.valueOf(bundle.getHeaders("").get("Osmia-Plugin")));
-                learn(plugin.find() ? plugin.group(1) : "", described);
+                learn(PluginServices.pluginName(bundle), described, RenamedSettings.of(bundle));
             }
             return described;
         } catch (IOException e) {
@@ -141,10 +140,7 @@ public final class ConfigurationFeed
             Bundle bundle, @Nullable BundleEvent event, Map<String, SortedMap<String, DeclaredSetting>> described) {
         // The declarations stay, unless another version does: this one may have been refused, or only tried.
         if (bundle.getState() == Bundle.UNINSTALLED) {
-            bundles.getTracked().keySet().stream()
-                    .filter(other -> Objects.equals(other.getSymbolicName(), bundle.getSymbolicName())
-                            && other.getState() == Bundle.ACTIVE)
-                    .forEach(other -> addingBundle(other, null));
+            otherVersions(bundle).forEach(other -> addingBundle(other, null));
         }
     }
 
@@ -183,7 +179,36 @@ public final class ConfigurationFeed
         take(conf, false);
     }
 
-    private void addOfCluster(String plugin, Map<String, String> texts) {
+    /** The keys of the cluster's values that a running version of the plugin reads, and this one does not. */
+    List<String> ignoredBy(Bundle candidate) {
+        Set<String> stored;
+        synchronized (this) {
+            stored = ofCluster.getOrDefault(PluginServices.pluginName(candidate), Map.of()).keySet();
+        }
+        List<Bundle> running = otherVersions(candidate);
+        return stored.stream().sorted()
+                .filter(key -> !reads(candidate, key) && running.stream().anyMatch(former -> reads(former, key)))
+                .toList();
+    }
+
+    private boolean reads(Bundle bundle, String key) {
+        String present = RenamedSettings.of(bundle).getOrDefault(key, key);
+        return Objects
+                .requireNonNullElse(bundles.getObject(bundle), Map.<String, SortedMap<String, DeclaredSetting>>of())
+                .values().stream().anyMatch(declared -> declared.containsKey(present));
+    }
+
+    private List<Bundle> otherVersions(Bundle bundle) {
+        return bundles.getTracked().keySet().stream()
+                .filter(other -> Objects.equals(other.getSymbolicName(), bundle.getSymbolicName())
+                        && other.getState() == Bundle.ACTIVE)
+                .toList();
+    }
+
+    private void addOfCluster(String plugin, Map<String, String> stored) {
+        Map<String, String> texts = new HashMap<>(stored);
+        renamed.getOrDefault(plugin, Map.of()).forEach(
+                (former, present) -> texts.computeIfAbsent(present, _ -> stored.get(former)));
         for (String pid : pidsOfPlugins.getOrDefault(plugin, Set.of())) {
             texts.forEach((key, text) -> {
                 if (declared(pid).containsKey(key)) {
@@ -195,9 +220,10 @@ public final class ConfigurationFeed
         }
     }
 
-    private synchronized void learn(String plugin, Map<String, SortedMap<String, DeclaredSetting>> described)
-            throws IOException {
+    private synchronized void learn(String plugin, Map<String, SortedMap<String, DeclaredSetting>> described,
+            Map<String, String> renamedKeys) throws IOException {
         known.putAll(described);
+        renamed.put(plugin, renamedKeys);
         pidsOfPlugins.computeIfAbsent(plugin, name -> new TreeSet<>()).addAll(described.keySet());
         addOfCluster(plugin, ofCluster.getOrDefault(plugin, Map.of()));
         quiet = 0;

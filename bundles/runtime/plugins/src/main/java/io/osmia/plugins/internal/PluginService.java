@@ -225,7 +225,9 @@ public final class PluginService extends PluginsGrpc.PluginsImplBase {
         @Override
         public void onCompleted() {
             if (!refused) {
-                perform(response, TrialReport.of(install.getDryRun(), install.getUpdate() && !install.getForce()),
+                perform(response,
+                        install.getUpdate() ? TrialReport.of(install.getDryRun(), !install.getForce())
+                                : TrialReport.refusingStops(install.getDryRun(), !install.getForce()),
                         report -> changes.install(jar.complete(), install.getUpdate(), report));
             }
         }

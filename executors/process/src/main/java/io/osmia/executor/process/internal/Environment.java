@@ -1,10 +1,17 @@
 package io.osmia.executor.process.internal;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Passes environment variables to a program without showing them on a command line, which every user of the machine can
@@ -79,6 +86,19 @@ final class Environment {
         if (end < entry.length()) {
             carriers.put(carrier + "_", entry.substring(end));
         }
+    }
+
+    /**
+     * The variables that a process carries. A supervisor keeps them as long as its task runs, while the task's own process may overwrite
+     * them with its title, as nginx and Redis do.
+     */
+    static List<String> carriedBy(long pid) throws IOException {
+        Map<String, String> own = new HashMap<>();
+        String text = new String(Files.readAllBytes(Path.of("/proc/" + pid + "/environ")), StandardCharsets.UTF_8);
+        Stream.of(text.split("\0")).map(entry -> entry.split("=", 2)).filter(pair -> pair.length == 2)
+                .forEach(pair -> own.put(pair[0], pair[1]));
+        return IntStream.iterate(0, i -> own.containsKey(CARRIER + i), i -> i + 1)
+                .mapToObj(i -> own.get(CARRIER + i) + own.getOrDefault(CARRIER + i + "_", "")).toList();
     }
 
     /** The variables under their neutral names, for the environment of the first process. */

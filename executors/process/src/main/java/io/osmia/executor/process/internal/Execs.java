@@ -102,7 +102,7 @@ final class Execs implements AutoCloseable {
             throws ExecutorException, IOException, InterruptedException {
         return host.isolation().covers(taskId)
                 ? Supervisor.program(host.files(), isolated(taskId, request))
-                : plain(taskId, run.process().pid(), request);
+                : plain(taskId, run, request);
     }
 
     private Process start(Program program) throws IOException {
@@ -135,17 +135,14 @@ final class Execs implements AutoCloseable {
         return words;
     }
 
-    private Program plain(String taskId, long pid, ExecRequest request)
+    private Program plain(String taskId, Run run, ExecRequest request)
             throws ExecutorException, IOException, InterruptedException {
         if (request.command().getFirst().contains("=")) {
             throw ProcessSpec.refused("command '" + request.command().getFirst() + "' has a '=' in its name");
         }
-        Path proc = Path.of("/proc", Long.toString(pid));
+        Path proc = Path.of("/proc", Long.toString(run.process().pid()));
         Map<String, String> env = new LinkedHashMap<>();
-        String stated = Files.readString(proc.resolve("environ"), StandardCharsets.UTF_8);
-        for (String entry : stated.split("\0")) {
-            put(env, entry);
-        }
+        Environment.carriedBy(run.supervisor().pid()).forEach(entry -> put(env, entry));
         request.env().forEach(entry -> put(env, entry));
         String dir = request.dir().isEmpty()
                 ? Files.readSymbolicLink(proc.resolve("cwd")).toString()

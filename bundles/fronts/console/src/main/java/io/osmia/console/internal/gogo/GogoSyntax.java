@@ -18,6 +18,7 @@ final class GogoSyntax {
     private static final Set<String> CONNECTORS = Set.of("|", "|&", "&&", "||");
     private static final Set<String> BEFORE_COMMAND = Set.of(LINE_END, ";", "&", "{", "(");
     private static final Set<String> AFTER_COMMAND = Set.of(";", "&", "}", ")");
+    private static final Set<String> COMPARISONS = Set.of("<", ">");
     private static final Set<String> HERE_DOCUMENT = Set.of("<<", "<<-");
     /** Group 1 is the sign after a number, outside single quotes, expressions and variables. */
     private static final Pattern PERCENTAGE = Pattern.compile("'[^']*'|%\\([^)]*\\)|\\$\\{[^}]*}|(?<=\\d)(%)");
@@ -45,9 +46,14 @@ final class GogoSyntax {
         String text = unixText(typed);
         StringBuilder program = new StringBuilder();
         String previous = LINE_END;
+        String command = "";
         int end = 0;
         for (Token token : tokens(text)) {
             String word = token.toString();
+            command = expectsCommand(previous) ? word : command;
+            if (command.equals("where") && COMPARISONS.contains(word)) {
+                word = "'" + word + "'"; // Gogo would take it for a redirection
+            }
             // Gogo would take such a line end for an empty command; parentheses would capture only its output.
             if (!word.equals(LINE_END) || !expectsCommand(previous)) {
                 program.append(between(previous, text.substring(end, token.start())));

@@ -45,6 +45,7 @@ final class LanguageCommands {
     private static final String SOURCE = "source FILE [ARGUMENT...]";
     private static final String TRY = "try { BODY } [{ OTHERWISE }]";
     private static final String WHILE = "while { CONDITION } { BODY }";
+    private static final Pattern UNDER_HEADER = Pattern.compile("-++(?: {2,}+-++)++ *");
     private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d+)?)(ms|s|m|h|)");
 
     static final List<GogoCommands.Command> ALL = List.of(
@@ -137,10 +138,15 @@ final class LanguageCommands {
         return switch (list) {
             case Collection<?> some -> some;
             case Object[] some -> Arrays.asList(some);
-            case CharSequence text -> text.toString().lines().filter(line -> !line.isBlank()).toList();
+            case CharSequence text -> withoutHeader(text.toString().lines().filter(line -> !line.isBlank()).toList());
             case null, default -> throw new SyntaxError(0, 0,
                     "'each' needs a list, such as [web db] or (service ls | get name)");
         };
+    }
+
+    private static List<String> withoutHeader(List<String> lines) {
+        boolean isTable = lines.size() >= 2 && UNDER_HEADER.matcher(lines.get(1)).matches();
+        return isTable ? lines.subList(2, lines.size()) : lines;
     }
 
     private static @Nullable Object branch(CommandSession session, List<Object> words) throws Exception {

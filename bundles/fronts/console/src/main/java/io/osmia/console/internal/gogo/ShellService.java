@@ -10,6 +10,7 @@ import io.osmia.transport.Endpoints;
 import io.osmia.wire.osmia.ShellInput;
 import io.osmia.wire.osmia.ShellOutput;
 import io.osmia.wire.osmia.ShellsGrpc;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Dictionary;
 import java.util.Hashtable;
@@ -50,6 +51,8 @@ public final class ShellService implements ShellsGrpc.AsyncService {
 
         registerForOperators(bundles, BundleCommands.SCOPE, BundleCommands.NAMES,
                 new BundleCommands(bundles, configuration));
+        registerForOperators(bundles, DiagnosisCommands.SCOPE, DiagnosisCommands.NAMES,
+                new DiagnosisCommands(Path.of(String.valueOf(bundles.getProperty("osmia.home"))), settings.stateDir()));
     }
 
     private void registerForOperators(BundleContext bundles, String scope, List<String> names, Object methods) {

@@ -37,6 +37,20 @@ class NodeShellTest {
     }
 
     @Test
+    void aLoopOverATableLeavesOutItsHeader() throws IOException {
+        assertThat(consoles.run(OPERATOR, "service ls | where name=db | get id name | each { echo $it }").out())
+                .isEqualTo("id2  db\n");
+    }
+
+    @Test
+    void whereComparesNumbers() throws IOException {
+        assertThat(consoles.run(OPERATOR, "service ls | where replicas>=0 replicas<100 | count").out())
+                .isEqualTo("2\n");
+        assertThat(consoles.run(VIEWER, "service ls | where 'replicas>100'").code()).isEqualTo(1);
+        assertThat(consoles.run(VIEWER, "service ls | where 'replicas>many'").err()).contains("'many' is no number");
+    }
+
+    @Test
     void aTableGoesThroughAPipeWithItsColumns() throws IOException {
         assertThat(consoles.run(VIEWER, "osmia:service ls | where NAME=web | get id"))
                 .isEqualTo(new TestConsoles.Result(0, "id1\n", ""));

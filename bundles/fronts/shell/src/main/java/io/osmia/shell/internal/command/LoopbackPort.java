@@ -17,13 +17,16 @@ public final class LoopbackPort implements AutoCloseable {
         void forward(SocketChannel client) throws Exception;
     }
 
+    /** Java's default of 50 loses connections of a burst. */
+    private static final int BACKLOG = 4_096;
+
     private final ServerSocketChannel server;
 
     /** @param number 0 for a free one */
     public LoopbackPort(int number) throws IOException {
         server = ServerSocketChannel.open(StandardProtocolFamily.INET);
         try {
-            server.bind(new InetSocketAddress("127.0.0.1", number));
+            server.bind(new InetSocketAddress("127.0.0.1", number), BACKLOG);
         } catch (IOException e) {
             server.close();
             throw e;
@@ -34,7 +37,7 @@ public final class LoopbackPort implements AutoCloseable {
         return new HostPort("127.0.0.1", server.socket().getLocalPort());
     }
 
-    /** Does not return. A connection that fails is closed with a warning, and the others go on. */
+    /** Does not return. A connection that fails is reset with a warning, and the others go on. */
     public void serve(NodeConnection session, Forwarder forwarder) throws IOException {
         session.out().flush();
         session.err().flush();
@@ -42,7 +45,12 @@ public final class LoopbackPort implements AutoCloseable {
             SocketChannel client = server.accept();
             Thread.ofPlatform().daemon().name("osmia-forward").start(() -> {
                 try (client) {
+                    // Also the end of this process resets it: the client must not take half an answer for a whole one.
+                    client.setOption(StandardSocketOptions.SO_LINGER, 0);
                     forwarder.forward(client.setOption(StandardSocketOptions.TCP_NODELAY, true));
+                    if (client.isOpen()) {
+                        client.setOption(StandardSocketOptions.SO_LINGER, -1);
+                    }
                 } catch (Exception e) { // whatever ends one connection, the user gets one line and no stack trace
                     Warning.print(session, "a connection has failed: "
                             + (e instanceof StatusRuntimeException call ? Failure.of(call) : e).getMessage());

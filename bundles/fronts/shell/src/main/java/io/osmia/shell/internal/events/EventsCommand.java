@@ -1,33 +1,38 @@
 package io.osmia.shell.internal.events;
 
+import com.google.common.collect.Comparators;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.connect.ManagerAddress;
+import io.osmia.client.text.PointInTime;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
 import io.osmia.shell.internal.command.Slots;
+import io.osmia.shell.internal.command.Warning;
 import io.osmia.text.VisibleText;
 import io.osmia.transport.liveness.DeadConnection;
 import io.osmia.wire.ExpectedStatus;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.ListChangesRequest;
+import io.osmia.wire.osmia.ListChangesResponse;
 import io.osmia.wire.osmia.OverviewsGrpc;
+import io.osmia.wire.osmia.PastChange;
 import io.osmia.wire.swarmkit.Version;
 import io.osmia.wire.swarmkit.WatchActionKind;
 import io.osmia.wire.swarmkit.WatchMessage;
 import io.osmia.wire.swarmkit.WatchRequest;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,8 +52,8 @@ public final class EventsCommand extends SessionCommand {
     private static final int SHORT_ID = 12;
     private static final String ACTION = "WATCH_ACTION_";
 
-    @Option(names = "--since", paramLabel = "VERSION", description = "Begin with the changes after this version, if the manager still has them. Removals among them have the current time.")
-    private @Nullable Long since;
+    @Option(names = "--since", paramLabel = "TIME|VERSION", description = "Begin with the changes since a time, such as 10m, or after a version, if the manager still has them.")
+    private String since = "";
 
     @Option(names = "--versions", description = "Begin each line with a version for --since. Of the changes of one commit, only the last has it.")
     private boolean versions;
@@ -72,8 +77,10 @@ public final class EventsCommand extends SessionCommand {
     @Override
     protected void run() throws Exception {
         WatchRequest.Builder request = WatchRequest.newBuilder().addAllEntries(selection.entries(session));
-        if (since != null) {
-            request.setResumeFrom(Version.newBuilder().setIndex(since));
+        if (since.matches("\\d{1,18}")) {
+            request.setResumeFrom(Version.newBuilder().setIndex(Long.parseLong(since)));
+        } else if (!since.isEmpty()) {
+            request.setResumeFrom(printPast(request.build()));
         }
         // The context ends the call, because in a shell of the node the connection outlives the command.
         try (Context.CancellableContext call = Context.current().withCancellation()) {
@@ -88,6 +95,37 @@ public final class EventsCommand extends SessionCommand {
                 throw explained(e);
             }
         }
+    }
+
+    /** Prints the changes since the time, and returns the version after them. */
+    private Version printPast(WatchRequest request) {
+        Instant from;
+        try {
+            from = PointInTime.parse(since, session.now(), ZoneId.systemDefault());
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage("--since: " + e.getMessage());
+        }
+        ListChangesResponse past = OverviewsGrpc.newBlockingStub(session.client().channel())
+                .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                .listChanges(ListChangesRequest.newBuilder().setWatch(request).build());
+        boolean hasOlder = false;
+        Instant time = Instant.EPOCH;
+        for (PastChange change : past.getChangesList()) {
+            // The removal of a task has no time, and gets that of the change before it.
+            time = Comparators.max(time, Times.of(change.hasRemovedAt() ? change.getRemovedAt()
+                    : ChangedObject.of(change.getEvent().getObject(), nodes, slots).meta().getUpdatedAt()));
+            if (time.isBefore(from)) {
+                hasOlder = true;
+            } else {
+                print(WatchMessage.newBuilder().addEvents(withoutTokens(change.getEvent())).build(), time);
+            }
+        }
+        session.out().flush();
+        if (!hasOlder) {
+            Warning.print(session, "older events may be missing: a manager lists the last 1,000 since its start");
+            session.err().flush();
+        }
+        return past.getVersion();
     }
 
     private RuntimeException explained(StatusRuntimeException e) {
@@ -106,7 +144,7 @@ public final class EventsCommand extends SessionCommand {
     }
 
     private void followAcrossConnections(WatchRequest.Builder request) {
-        long start = since == null ? presentVersion() : since;
+        long start = request.hasResumeFrom() ? request.getResumeFrom().getIndex() : presentVersion();
         while (true) {
             try {
                 follow(request.build());
@@ -144,7 +182,7 @@ public final class EventsCommand extends SessionCommand {
                 if (i == message.getEventsCount() - 1 && message.hasVersion()) {
                     alone.setVersion(message.getVersion());
                 }
-                print(alone.build());
+                print(alone.build(), session.now());
             }
             last = Math.max(last, message.getVersion().getIndex());
             session.out().flush();
@@ -161,15 +199,16 @@ public final class EventsCommand extends SessionCommand {
         return shown.build();
     }
 
-    private void print(WatchMessage alone) {
+    /** @param removed the time for a removal */
+    private void print(WatchMessage alone, Instant removed) {
         if (output.printedLine(session.out(), alone)) {
             return;
         }
         WatchMessage.Event event = alone.getEvents(0);
         ChangedObject changed = ChangedObject.of(event.getObject(), nodes, slots);
-        // A removed object only has the time of its last update, so a removal gets the current time.
+        // A removed object only has the time of its last update.
         boolean dated = event.getAction() != WatchActionKind.WATCH_ACTION_REMOVE && changed.meta().hasUpdatedAt();
-        Instant time = dated ? Times.of(changed.meta().getUpdatedAt()) : session.now();
+        Instant time = dated ? Times.of(changed.meta().getUpdatedAt()) : removed;
         String id = changed.id();
         String line = TIME.format(time)
                 + String.format(

@@ -36,7 +36,7 @@ final class Sort extends PipeFilter {
     }
 
     /** The number or size with which a cell begins; other cells come before all numbers. */
-    private static double amount(String cell) {
+    static double amount(String cell) {
         Matcher amount = AMOUNT.matcher(cell);
         return !amount.lookingAt() ? -1
                 : Double.parseDouble(amount.group(1))

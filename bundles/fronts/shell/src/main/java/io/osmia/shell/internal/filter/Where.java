@@ -7,6 +7,7 @@ import io.osmia.shell.internal.text.Wildcards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -15,8 +16,10 @@ import picocli.CommandLine.Parameters;
     "As in: task ls | where 'last state'=RUNNING* node!=worker-1"})
 final class Where extends PipeFilter {
 
-    @Parameters(arity = "1..*", paramLabel = "COLUMN=TEXT", description = "COLUMN=TEXT or COLUMN!=TEXT; a * in the text stands for anything.")
+    @Parameters(arity = "1..*", paramLabel = "COLUMN=TEXT", description = "COLUMN=TEXT or COLUMN!=TEXT; a * in the text stands for anything. Numbers and sizes also take <, <=, > and >=.")
     private List<String> conditions = List.of();
+
+    private static final Pattern COMPARISON = Pattern.compile("([^=<>]+)([<>]=?)(.*)");
 
     Where(NodeConnection session) {
         super(session);
@@ -35,6 +38,10 @@ final class Where extends PipeFilter {
     }
 
     private Predicate<List<String>> parse(TextTable table, String condition) {
+        Matcher comparison = COMPARISON.matcher(condition);
+        if (comparison.matches()) {
+            return compare(column(table.header(), comparison.group(1)), comparison.group(2), comparison.group(3));
+        }
         int equals = condition.indexOf('=');
         if (equals < 1) {
             throw Failure.usage("'" + condition + "' is not COLUMN=TEXT");
@@ -45,5 +52,17 @@ final class Where extends PipeFilter {
         ColumnValues.doubt(table, column, condition.substring(equals + 1))
                 .ifPresent(why -> warn("'" + condition + "' keeps " + (not ? "all rows: " : "no row: ") + why));
         return row -> wanted.matcher(row.get(column)).matches() != not;
+    }
+
+    /** A cell without a number meets no comparison. */
+    private static Predicate<List<String>> compare(int column, String sign, String text) {
+        double limit = Sort.amount(text.strip());
+        if (limit < 0) {
+            throw Failure.usage("'" + text + "' is no number or size, such as 3, 50% or 512MiB");
+        }
+        return row -> {
+            double amount = Sort.amount(row.get(column));
+            return amount >= 0 && (amount == limit ? sign.endsWith("=") : (amount < limit) == sign.startsWith("<"));
+        };
     }
 }

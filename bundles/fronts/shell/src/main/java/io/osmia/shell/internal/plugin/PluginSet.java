@@ -57,7 +57,7 @@ final class PluginSet extends SessionCommand {
             session.out().println("no running task would be harmed");
         }
         if (refuses.test(impacts)) {
-            trial.failIfRefused();
+            trial.failIfRefused(true);
         }
     }
 

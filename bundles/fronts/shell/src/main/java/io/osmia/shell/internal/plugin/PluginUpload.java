@@ -33,9 +33,7 @@ abstract class PluginUpload extends SessionCommand {
     @Override
     protected final void run() {
         send();
-        if (update) {
-            rollout.trial.failIfRefused();
-        }
+        rollout.trial.failIfRefused(!update);
     }
 
     private void send() {

@@ -48,8 +48,10 @@ final class TrialOptions {
     }
 
     /** Lets a dry run fail as the real change would. */
-    void failIfRefused() {
-        if (dryRun && !force && !printed.isEmpty()) {
+    void failIfRefused(boolean onlyForStops) {
+        List<PluginImpact> lasting = PluginImpacts.lasting(printed);
+        boolean refused = onlyForStops ? PluginImpacts.stopsTasks(lasting) : !lasting.isEmpty();
+        if (dryRun && !force && refused) {
             throw Failure.refused("the change would be refused; adapt the services or nodes first, or add --force");
         }
     }

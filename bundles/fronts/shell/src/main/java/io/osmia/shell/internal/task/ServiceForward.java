@@ -57,7 +57,7 @@ public final class ServiceForward extends SessionCommand {
             session.out().println(port.address() + " leads to port " + numbers.getLast() + " of " + target);
             port.serve(session, client -> {
                 ExecStart start = ExecStart.newBuilder().setTaskId(task().getId()).setPort(numbers.getLast())
-                        .setStdin(true).build();
+                        .setStdin(true).setHalfClose(true).build();
                 ForwardedConnection.carry(session.taskExecs(), start, client);
             });
         }

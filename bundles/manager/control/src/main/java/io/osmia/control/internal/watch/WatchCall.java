@@ -15,6 +15,7 @@ final class WatchCall {
     private final History history;
     private final Messages messages;
     private final long from;
+    private final WatchMessage first;
     private final Duration patience;
     private final Thread thread;
 
@@ -36,6 +37,7 @@ final class WatchCall {
         this.history = history;
         this.messages = messages;
         this.from = from;
+        this.first = StartVersion.firstMessage(from);
         this.patience = patience;
         this.thread = Thread.ofVirtual().name("watch").unstarted(() -> {
             try {
@@ -92,7 +94,7 @@ final class WatchCall {
         if (from < history.start()) {
             return dropped(from);
         }
-        send(WatchMessage.getDefaultInstance()); // rule 9.2.2
+        send(first); // rule 9.2.2
         long at = from;
         while (true) {
             Optional<History.Kept> next = history.after(at);

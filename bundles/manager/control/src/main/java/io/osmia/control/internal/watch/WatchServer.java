@@ -1,6 +1,8 @@
 package io.osmia.control.internal.watch;
 
 import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.osmia.control.RecentChanges;
@@ -32,7 +34,7 @@ import org.osgi.service.component.annotations.Reference;
 
 /** {@code docker.swarmkit.v1.Watch} on every manager, from its own copy of the state (rule 9.2). */
 @Component(service = {BindableService.class, RecentChanges.class})
-public final class WatchServer extends WatchGrpc.WatchImplBase implements RecentChanges {
+public final class WatchServer implements WatchGrpc.AsyncService, BindableService, RecentChanges {
 
     /** Capacity of the store subscription, in commits. Appending to the history is fast, so the queue stays short. */
     private static final int WAITING = 10_000;
@@ -71,6 +73,11 @@ public final class WatchServer extends WatchGrpc.WatchImplBase implements Recent
         commits.wakeForRemovals(
                 Table.ALL.stream().filter(table -> !table.equals(Table.TASKS)).collect(Collectors.toSet()));
         Thread.ofVirtual().name("watch-history").start(this::follow);
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        return ServerInterceptors.intercept(WatchGrpc.bindService(this), new StartVersion());
     }
 
     private void follow() {

@@ -20,7 +20,7 @@ public final class TentativePlacement {
     private final Accounting accounting;
     private final List<Task> placed = new ArrayList<>();
     private final List<String> touched = new ArrayList<>();
-    private @Nullable Task leftOut;
+    private final List<Task> leftOut = new ArrayList<>();
 
     TentativePlacement(Accounting accounting) {
         this.accounting = accounting;
@@ -53,20 +53,25 @@ public final class TentativePlacement {
      * the predecessor, because an abandoned thread must not touch the accounting.
      */
     public <T> T withoutPredecessor(Task task, Supplier<T> placement) {
-        leftOut = accounting.remove(Succession.awaitedId(task));
-        if (leftOut != null) {
-            touched.add(leftOut.getNodeId());
-        }
+        leaveOut(Succession.awaitedId(task));
         T result = placement.get();
         putBack();
         return result;
     }
 
+    /** Frees the room of a placed task until the next {@link Mark#restore}. */
+    public void leaveOut(String taskId) {
+        if (accounting.remove(taskId) instanceof Task task) {
+            leftOut.add(task);
+            touched.add(task.getNodeId());
+        }
+    }
+
     private void putBack() {
-        if (leftOut != null) {
-            accounting.place(leftOut);
-            touched.add(leftOut.getNodeId());
-            leftOut = null;
+        while (!leftOut.isEmpty()) {
+            Task task = leftOut.removeLast();
+            accounting.place(task);
+            touched.add(task.getNodeId());
         }
     }
 

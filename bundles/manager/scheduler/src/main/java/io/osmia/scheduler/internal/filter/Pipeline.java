@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -58,6 +59,7 @@ public final class Pipeline {
      * @param skipped the filters of plugins that are left out after faults
      * @param candidates a node as filters of plugins see it
      * @param tracker tracks the calls of plugins
+     * @param temporaryVetoes gets the name of a filter each time that it refuses a node for now
      */
     public static Pipeline of(
             Task task,
@@ -66,7 +68,7 @@ public final class Pipeline {
             TaskGroup group,
             ConstraintCompiler compiler,
             Predicate<InstalledPlugin<?>> skipped,
-            Function<NodeState, Candidate> candidates, CallTracker tracker) {
+            Function<NodeState, Candidate> candidates, CallTracker tracker, Consumer<String> temporaryVetoes) {
         List<Filter> filters = new ArrayList<>();
         filters.add(new ReadyFilter());
         filters.add(new DiskFilter());
@@ -86,7 +88,7 @@ public final class Pipeline {
         MaxReplicasFilter.of(task).ifPresent(filters::add);
         for (InstalledPlugin<NodeFilter> filter : compiler.plugins().filters().values()) {
             if (!skipped.test(filter)) {
-                filters.add(new VetoFilter(filter, group, candidates, tracker));
+                filters.add(new VetoFilter(filter, group, candidates, tracker, temporaryVetoes));
             }
         }
         return new Pipeline(filters);

@@ -10,6 +10,7 @@ import io.osmia.pluginhost.PluginFault;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ record VetoFilter(
         InstalledPlugin<NodeFilter> filter,
         TaskGroup group,
         Function<NodeState, Candidate> candidates,
-        CallTracker tracker)
+        CallTracker tracker,
+        Consumer<String> temporaryVetoes)
         implements Filter {
 
     @Override
@@ -36,6 +38,9 @@ record VetoFilter(
         @Nullable Optional<Veto> veto = tracker.askLocked(filter, () -> filter.plugin().veto(group, candidate));
         if (veto == null) {
             throw new PluginFault(filter, "gave no answer", null);
+        }
+        if (veto.isPresent() && !veto.get().lasting()) {
+            temporaryVetoes.accept(filter.name());
         }
         return veto;
     }

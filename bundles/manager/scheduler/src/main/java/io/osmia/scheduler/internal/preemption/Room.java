@@ -24,7 +24,7 @@ import java.util.Optional;
  */
 public record Room(NodeState freed, List<Task> victims, List<Task> stopping, int priority) {
 
-    static boolean isStopping(Task task) {
+    public static boolean isStopping(Task task) {
         return !TaskFacts.isAlive(task) || StopCause.PREEMPTION.explains(task);
     }
 
@@ -60,18 +60,9 @@ public record Room(NodeState freed, List<Task> victims, List<Task> stopping, int
                 return false;
             }
         }
-        if (!(tx.get(Table.SERVICES, task.getServiceId()) instanceof Service own)) {
+        List<Task> awaited = storedVictims(tx, task).orElse(null);
+        if (awaited == null) {
             return false;
-        }
-        List<Task> awaited = new ArrayList<>(victims.size() + stopping.size());
-        for (Task victim : victims) {
-            if (!(tx.get(Table.TASKS, victim.getId()) instanceof Task stored) || isStopping(stored)
-                    || VictimRules.isKeptByData(tx, stored)
-                    || !(tx.get(Table.SERVICES, stored.getServiceId()) instanceof Service service)
-                    || Priority.of(service) >= Priority.of(own)) {
-                return false;
-            }
-            awaited.add(stored);
         }
         Optional<String> veto = StopGate.pass(tx, StopCause.PREEMPTION, awaited,
                 permit -> awaited.forEach(victim -> permit.displace(victim, task)));
@@ -83,5 +74,23 @@ public record Room(NodeState freed, List<Task> victims, List<Task> stopping, int
             Displacement.await(assigned, awaited);
         }
         return true;
+    }
+
+    /** The victims as the transaction has them; empty if one of them no longer gives way to the task. */
+    public Optional<List<Task>> storedVictims(Tx tx, Task task) {
+        if (!(tx.get(Table.SERVICES, task.getServiceId()) instanceof Service own)) {
+            return Optional.empty();
+        }
+        List<Task> found = new ArrayList<>(victims.size() + stopping.size());
+        for (Task victim : victims) {
+            if (!(tx.get(Table.TASKS, victim.getId()) instanceof Task stored) || isStopping(stored)
+                    || VictimRules.isKeptByData(tx, stored)
+                    || !(tx.get(Table.SERVICES, stored.getServiceId()) instanceof Service service)
+                    || Priority.of(service) >= Priority.of(own)) {
+                return Optional.empty();
+            }
+            found.add(stored);
+        }
+        return Optional.of(found);
     }
 }

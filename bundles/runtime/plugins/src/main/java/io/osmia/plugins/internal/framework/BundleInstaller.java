@@ -183,6 +183,7 @@ public final class BundleInstaller {
                 .or(() -> isNew && replaces
                         ? MissingClasses.objection(jar.file(), candidate).flatMap(BundleInstaller::definite)
                         : Optional.empty())
+                .or(() -> trial.beforeStart(candidate.getBundleId()))
                 .or(() -> isNew && jar.hasChecks() ? check(candidate, objection) : Optional.empty())
                 .or(() -> trial.needsStart() ? tryBeside(jar, former, candidate, trial) : Optional.empty())
                 .or(() -> exchange(jar, former, candidate, trial));
@@ -323,7 +324,24 @@ public final class BundleInstaller {
         Supplier<Optional<Failure>> start =
                 () -> starting(candidate).or(() -> served ? created(candidate) : Optional.empty());
         return handsOver ? stopFirst(jar, running, candidate, start, () -> {}, trial)
-                : start.get();
+                : start.get().or(() -> served ? restartFailedComponents(running, candidate) : Optional.empty());
+    }
+
+    /** A component may fail only because the former version still holds its port or file. The candidate's plugins serve meanwhile. */
+    private Optional<Failure> restartFailedComponents(List<Bundle> running, Bundle candidate) {
+        if (components.last(candidate.getBundleId()).isEmpty()
+                || running.stream().anyMatch(former -> components.last(former.getBundleId()).isPresent())) {
+            return Optional.empty();
+        }
+        running.forEach(this::stop);
+        Optional<Failure> failure = named("it does not start: ",
+                timeLimit.run("start", () -> components.restartFailed(candidate))
+                        .or(() -> components.last(candidate.getBundleId()).flatMap(BundleInstaller::definite)));
+        if (failure.isPresent()) {
+            stop(candidate);
+            running.forEach(this::startAgain);
+        }
+        return failure;
     }
 
     /**

@@ -14,6 +14,7 @@ final class ChangeTrial implements AutoCloseable {
     private static final Failure DRY_RUN_OVER = new Failure("the dry run is over", false);
 
     private final TrialReport report;
+    private final List<PluginTrials> sources;
 
     /** These need the hand-over. The others take a candidate that runs unseen beside the former version. */
     private final List<PluginTrials.Trial> ofExecutor = new ArrayList<>();
@@ -22,9 +23,9 @@ final class ChangeTrial implements AutoCloseable {
     /** @param kinds those of the former version and of the candidate */
     ChangeTrial(List<PluginTrials> sources, List<PluginKind> kinds, long former, TrialReport report) {
         this.report = report;
-        for (PluginTrials source : sources) {
-            if (report.policy() != Policy.IGNORE
-                    && kinds.stream().map(PluginKind::serviceType).anyMatch(source::covers)) {
+        this.sources = report.policy() == Policy.IGNORE ? List.of() : sources;
+        for (PluginTrials source : this.sources) {
+            if (kinds.stream().map(PluginKind::serviceType).anyMatch(source::covers)) {
                 source.begin(former)
                         .ifPresent((source.covers(PluginKind.EXECUTOR.serviceType()) ? ofExecutor : ofOthers)::add);
             }
@@ -49,6 +50,12 @@ final class ChangeTrial implements AutoCloseable {
 
     void withhold() {
         ofOthers.forEach(PluginTrials.Trial::withhold);
+    }
+
+    /** Why the installed candidate is refused for its declarations. */
+    Optional<Failure> beforeStart(long candidate) {
+        sources.forEach(source -> report.add(source.beforeStart(candidate)));
+        return refusal(List.of(), candidate);
     }
 
     /** Why the started candidate is refused, apart from its executor. */

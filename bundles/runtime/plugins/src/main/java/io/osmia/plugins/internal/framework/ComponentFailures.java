@@ -14,6 +14,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
+import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 
 /** Finds the components of a plugin that cannot be created. The framework calls their bundle active all the same. Thread-safe. */
 public final class ComponentFailures {
@@ -35,8 +36,25 @@ public final class ComponentFailures {
         return bundle == null ? Optional.empty()
                 : ask(runtime -> runtime.getComponentDescriptionDTOs(bundle).stream()
                         .flatMap(component -> runtime.getComponentConfigurationDTOs(component).stream())
-                        .filter(instance -> instance.state == ComponentConfigurationDTO.FAILED_ACTIVATION)
+                        .filter(ComponentFailures::hasFailed)
                         .findFirst().map(instance -> rootCause(String.valueOf(instance.failure))));
+    }
+
+    /** Creates the failed components of a started bundle anew, and waits for that. */
+    void restartFailed(Bundle bundle) {
+        ask(runtime -> {
+            for (ComponentDescriptionDTO component : runtime.getComponentDescriptionDTOs(bundle)) {
+                if (runtime.getComponentConfigurationDTOs(component).stream().anyMatch(ComponentFailures::hasFailed)) {
+                    runtime.disableComponent(component).then(_ -> runtime.enableComponent(component))
+                            .toCompletionStage().toCompletableFuture().join();
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    private static boolean hasFailed(ComponentConfigurationDTO instance) {
+        return instance.state == ComponentConfigurationDTO.FAILED_ACTIVATION;
     }
 
     /** Says so if the bundle has no plugin of this kind, and no component that would be one with its settings and references. */

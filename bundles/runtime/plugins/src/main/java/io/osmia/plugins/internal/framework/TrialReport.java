@@ -30,8 +30,8 @@ public final class TrialReport {
         return new TrialReport(refusable ? Policy.REFUSE : Policy.WARN);
     }
 
-    /** For settings, which may withdraw a permission on purpose: they are only refused if they would stop a task. */
-    public static TrialReport ofSettings(boolean dryRun, boolean refusable) {
+    /** For settings and new plugins, which may withdraw a permission on purpose: they are only refused if they would stop a task. */
+    public static TrialReport refusingStops(boolean dryRun, boolean refusable) {
         return refusable && !dryRun ? new TrialReport(Policy.REFUSE_STOP) : of(dryRun, false);
     }
 
@@ -53,7 +53,7 @@ public final class TrialReport {
 
     Optional<String> refusal() {
         boolean refused = policy == Policy.REFUSE_STOP ? PluginImpacts.stopsTasks(impacts())
-                : policy == Policy.REFUSE && !impacts.isEmpty();
+                : policy == Policy.REFUSE && !PluginImpacts.lasting(impacts).isEmpty();
         return refused
                 ? Optional.of(PluginImpacts.summary(impacts())
                         + "; adapt the services or nodes first, or use the command with --force")

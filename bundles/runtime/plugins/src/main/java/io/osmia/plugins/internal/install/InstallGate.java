@@ -56,10 +56,11 @@ public final class InstallGate {
             if (ours.isEmpty()) {
                 return Optional.of("this node has no SPI for plugins of kind " + kind.label());
             }
-            if (!declared.spi().includes(ours.get())) {
+            if (!declared.spi().of(kind).includes(ours.get())) {
                 return Optional
-                        .of("it was written for version " + declared.spi() + " of the plugin SPI, and this node has "
-                                + ours.get() + "; install a version of it that fits");
+                        .of("it was written for version " + declared.spi().of(kind)
+                                + " of the plugin SPI, and this node has " + ours.get() + " for the kind "
+                                + kind.label() + "; install a version of it that fits");
             }
         }
         if (declared.executor().isEmpty()) {

@@ -210,11 +210,11 @@ public final class PluginInstaller {
         installer.tryRemoval(jar, report);
     }
 
-    /** Of the jars that are copied into the folder, an update can be refused. The others get a warning in the log. */
+    /** A new jar in the folder is refused as by a command. One that was active before only gets a warning in the log. */
     private TrialReport reportFor(PluginJar jar, boolean replaces) {
         boolean isTried = !jar.shipped() && (replaces || isNew(jar));
-        return commanded.getOrDefault(jar.symbolicName(),
-                isTried ? TrialReport.of(false, replaces && isNew(jar)) : TrialReport.untried());
+        TrialReport report = replaces ? TrialReport.of(false, isNew(jar)) : TrialReport.refusingStops(false, true);
+        return commanded.getOrDefault(jar.symbolicName(), isTried ? report : TrialReport.untried());
     }
 
     private Map<Path, InstallOutcome> lookNow() throws IOException {

@@ -8,7 +8,6 @@ import java.util.jar.Attributes;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Constants;
-import org.osgi.framework.VersionRange;
 
 /**
  * The manifest headers that the node reads besides name, kinds and version.
@@ -19,7 +18,7 @@ import org.osgi.framework.VersionRange;
  * @param neededWith kinds of resources, and labels; if there are any, its controllers run only once the cluster has one, or the plugin has settings
  * @param description for people; may be empty
  */
-public record PluginHeaders(VersionRange spi, String executor, Set<Integer> handleVersions, List<String> neededWith,
+public record PluginHeaders(SpiRanges spi, String executor, Set<Integer> handleVersions, List<String> neededWith,
         String description) {
 
     public static final String SPI = "Osmia-Spi";
@@ -28,7 +27,7 @@ public record PluginHeaders(VersionRange spi, String executor, Set<Integer> hand
     public static final String NEEDED_WITH = "Osmia-Needed-With";
 
     /** Stands in for the headers of a plugin that was accepted before the node's restart. */
-    public static final PluginHeaders NOTHING = new PluginHeaders(new VersionRange("0"), "", Set.of(), List.of(), "");
+    public static final PluginHeaders NOTHING = new PluginHeaders(SpiRanges.ANY, "", Set.of(), List.of(), "");
 
     private static final String KIND = "[a-z0-9][a-z0-9-]{0,62}";
     private static final String VERSION = "[1-9][0-9]{0,8}";
@@ -39,7 +38,7 @@ public record PluginHeaders(VersionRange spi, String executor, Set<Integer> hand
 
     /** Reads the headers of a plugin of these kinds. */
     public static PluginHeaders of(Attributes manifest, List<PluginKind> kinds) throws NotAPlugin {
-        VersionRange spi = range(header(manifest, SPI));
+        SpiRanges spi = SpiRanges.of(unquoted(header(manifest, SPI)), kinds);
         List<String> neededWith = Stream.ofNullable(manifest.getValue(NEEDED_WITH))
                 .flatMap(text -> Stream.of(unquoted(text).split(","))).map(String::strip).toList();
         String description = Objects.requireNonNullElse(manifest.getValue(Constants.BUNDLE_DESCRIPTION), "");
@@ -52,15 +51,6 @@ public record PluginHeaders(VersionRange spi, String executor, Set<Integer> hand
                     + "'; it must be lower-case letters, digits and dashes");
         }
         return new PluginHeaders(spi, executor, versions(header(manifest, HANDLE_VERSIONS)), neededWith, description);
-    }
-
-    private static VersionRange range(String text) throws NotAPlugin {
-        try {
-            return new VersionRange(unquoted(text));
-        } catch (IllegalArgumentException e) {
-            throw new NotAPlugin(
-                    "its manifest header " + SPI + " is '" + text + "'; it must be a range such as [1.0,2)");
-        }
     }
 
     private static Set<Integer> versions(String text) throws NotAPlugin {

@@ -58,7 +58,7 @@ public record PluginJar(
      * have to keep working. The later kinds have packages of their own, with checks from their first version on.
      */
     public boolean hasChecks() {
-        boolean early = declared.spi().includes(new Version(1, 0, 0));
+        boolean early = declared.spi().of(PluginKind.STRATEGY).includes(new Version(1, 0, 0));
         return kinds.stream().anyMatch(
                 kind -> kind.hasChecks() && !(early && kind.spiPackage().equals(PluginKind.STRATEGY.spiPackage())));
     }

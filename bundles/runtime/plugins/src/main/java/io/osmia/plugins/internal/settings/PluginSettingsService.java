@@ -75,7 +75,7 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
     }
 
     private static PluginSetting shown(PluginSetting setting) {
-        if (setting.getSource().equals(PluginConfiguration.CLUSTER)) {
+        if (setting.getSource().equals(PluginConfiguration.CLUSTER) && !setting.getValue().isEmpty()) {
             return setting.toBuilder().setEffectiveValue(setting.getValue()).build(); // it has the name of a secret, and not its id
         }
         return Caller.isViewer() && setting.getSource().startsWith(PluginConfiguration.FILE)
@@ -110,13 +110,13 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
     @Override
     public void setPluginSettings(PluginValues request, StreamObserver<PluginValues> answer) {
         Unary.answer(answer,
-                set(request, TrialReport.ofSettings(false, !PluginImpacts.switchesOff(request.getValuesMap()))));
+                set(request, TrialReport.refusingStops(false, !PluginImpacts.switchesOff(request.getValuesMap()))));
     }
 
     @Override
     public void changePluginSettings(ChangePluginSettingsRequest request,
             StreamObserver<ChangePluginSettingsResponse> answer) {
-        TrialReport report = TrialReport.ofSettings(request.getDryRun(),
+        TrialReport report = TrialReport.refusingStops(request.getDryRun(),
                 !request.getForce() && !PluginImpacts.switchesOff(request.getValuesMap()));
         PluginValues all =
                 set(PluginValues.newBuilder().setName(request.getName()).putAllValues(request.getValuesMap()).build(),

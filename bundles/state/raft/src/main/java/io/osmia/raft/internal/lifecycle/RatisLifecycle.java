@@ -251,6 +251,12 @@ public final class RatisLifecycle {
             done.completeExceptionally(new IOException(state.reason()));
             return;
         }
+        try {
+            port.requireFree();
+        } catch (IOException e) {
+            done.completeExceptionally(e);
+            return;
+        }
         LOG.info("raft: opening the port for other managers");
         try {
             if (instances.members().size() == 1) {

@@ -3,11 +3,13 @@ package io.osmia.raft.internal.ratis;
 import io.osmia.raft.RaftConfig;
 import io.osmia.raft.RaftConfig.Addresses;
 import io.osmia.roles.Credentials;
+import io.osmia.roles.loops.Defects;
 import io.osmia.text.HostPort;
 import io.osmia.transport.MachineAddresses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Where a manager listens for other members, and where they reach it. */
@@ -30,6 +32,9 @@ public final class RaftPort {
      * @param sole whether there are no other members yet
      */
     public record Transport(HostPort listen, Credentials credentials, boolean sole) {}
+
+    /** The longest pause of a manager that tries to join. */
+    private static final Duration JOIN_RETRY = Duration.ofSeconds(30);
 
     private final RaftConfig config;
 
@@ -81,6 +86,20 @@ public final class RaftPort {
         HostPort listen = HostPort.parse(config.addresses().listenRaft());
         return new Transport(
                 listen.port() == 0 ? listen.withPort(freeOr(port)) : listen, credentials, use == Use.SOLE_MEMBER);
+    }
+
+    /** Fails if another program has the port. Ratis would only find that out after it has been closed for it. */
+    public void requireFree() throws IOException {
+        HostPort listen = HostPort.parse(config.addresses().listenRaft());
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.setReuseAddress(true);
+            probe.bind(listen.isWildcard() ? new InetSocketAddress(listen.port())
+                    : new InetSocketAddress(listen.host(), listen.port()));
+        } catch (IOException e) {
+            Defects.recurs("its Raft port " + listen.port() + " cannot be opened, so no further manager can join;"
+                    + " stop the program that has the port, or change --listen-raft-api", JOIN_RETRY);
+            throw new IOException("the leader cannot listen on " + listen + ": " + e.getMessage());
+        }
     }
 
     /** Returns the port of the last run if it is free, because the other members know it; otherwise 0. */

@@ -91,11 +91,11 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
     public void onCompleted() {
         over = true;
         ready.release(2);
-        input.add(GONE);
         Session running = session;
         if (running != null) {
             running.close();
         }
+        input.add(GONE); // last, or the input would end as if it were complete
     }
 
     private void run() {
@@ -139,8 +139,8 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
                 return;
             }
             Thread.ofVirtual().name("program-input").start(() -> feed(running));
-            Pump out = new Pump(running.stdout(), ExecOutput.Builder::setStdout);
-            Pump err = new Pump(running.stderr(), ExecOutput.Builder::setStderr);
+            Pump out = new Pump(running.stdout(), ExecOutput.Builder::setStdout, start.getHalfClose());
+            Pump err = new Pump(running.stderr(), ExecOutput.Builder::setStderr, false);
             int code = running.await();
             out.end();
             err.end();
@@ -153,7 +153,8 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
         if (start.getPort() != 0) {
             return PortSession.open(worker.port(start.getTaskId(), start.getPort())
                     .orElseThrow(
-                            () -> ExecutorException.permanent("task " + start.getTaskId() + " does not run here")));
+                            () -> ExecutorException.permanent("task " + start.getTaskId() + " does not run here")),
+                    start.getHalfClose());
         }
         if (start.getCommandCount() == 0 && worker.oneOff(start.getTaskId()).orElse(null) instanceof OneOffTask task) {
             return AttachedProgram.start(task, offer.executor(), start.getSize());
@@ -232,11 +233,12 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
         private final AtomicLong moved = new AtomicLong();
         private volatile boolean sending;
 
-        Pump(InputStream from, BiConsumer<ExecOutput.Builder, ByteString> put) {
-            thread = Thread.ofVirtual().name("program-output").start(() -> carry(from, put));
+        /** @param marksEnd whether an empty message follows the last byte */
+        Pump(InputStream from, BiConsumer<ExecOutput.Builder, ByteString> put, boolean marksEnd) {
+            thread = Thread.ofVirtual().name("program-output").start(() -> carry(from, put, marksEnd));
         }
 
-        private void carry(InputStream from, BiConsumer<ExecOutput.Builder, ByteString> put) {
+        private void carry(InputStream from, BiConsumer<ExecOutput.Builder, ByteString> put, boolean marksEnd) {
             byte[] piece = new byte[PIECE];
             try {
                 for (int count = from.read(piece); count >= 0; count = from.read(piece)) {
@@ -248,6 +250,9 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
                     }
                     moved.addAndGet(count);
                     sending = false;
+                }
+                if (marksEnd) {
+                    send(ExecOutput.newBuilder().setStdout(ByteString.EMPTY).build());
                 }
             } catch (IOException e) {
                 LOG.debug("task exec: the output has ended: {}", e.toString());

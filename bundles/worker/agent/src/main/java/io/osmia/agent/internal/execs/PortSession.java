@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ConnectException;
+import java.net.StandardSocketOptions;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -19,23 +20,29 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A TCP connection to a task, in the place of a program. It ends when the task closes its side. */
+/** A TCP connection to a task, in the place of a program. One that ends early is reset, so that the task takes no half upload for a whole one. */
 final class PortSession implements TaskExec.Session {
 
     private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
     private final SocketChannel socket;
-    private final CountDownLatch ended = new CountDownLatch(1);
+    /** Counts the directions that have to end. */
+    private final CountDownLatch ended;
+    private final boolean halfClose;
+    private volatile boolean broken;
 
-    private PortSession(SocketChannel socket) {
+    private PortSession(SocketChannel socket, boolean halfClose) {
         this.socket = socket;
+        this.halfClose = halfClose;
+        this.ended = new CountDownLatch(halfClose ? 2 : 1);
     }
 
-    static PortSession open(TaskPort port) throws ExecutorException, InterruptedException {
+    /** @param halfClose whether the input continues after the task has closed its side */
+    static PortSession open(TaskPort port, boolean halfClose) throws ExecutorException, InterruptedException {
         FutureTask<SocketChannel> connection = new FutureTask<>(port::open);
         Thread.ofPlatform().daemon().name("forward-connect").start(connection);
         try {
-            return new PortSession(connection.get(TIME_LIMIT.toSeconds(), TimeUnit.SECONDS));
+            return new PortSession(connection.get(TIME_LIMIT.toSeconds(), TimeUnit.SECONDS), halfClose);
         } catch (ExecutionException e) {
             throw ExecutorException
                     .permanent(e.getCause() instanceof ConnectException ? "the task does not listen on that port"
@@ -53,12 +60,23 @@ final class PortSession implements TaskExec.Session {
         return new FilterOutputStream(Channels.newOutputStream(socket)) {
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                out.write(bytes, offset, length);
+                try {
+                    out.write(bytes, offset, length);
+                } catch (IOException e) {
+                    broke();
+                    throw e;
+                }
             }
 
             @Override
             public void close() throws IOException {
-                socket.shutdownOutput();
+                try {
+                    socket.shutdownOutput();
+                } finally {
+                    if (halfClose) {
+                        ended.countDown();
+                    }
+                }
             }
         };
     }
@@ -68,14 +86,15 @@ final class PortSession implements TaskExec.Session {
         return new FilterInputStream(Channels.newInputStream(socket)) {
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
-                int count = -1;
                 try {
-                    count = in.read(bytes, offset, length);
-                    return count;
-                } finally {
+                    int count = in.read(bytes, offset, length);
                     if (count < 0) {
                         ended.countDown();
                     }
+                    return count;
+                } catch (IOException e) {
+                    broke();
+                    throw e;
                 }
             }
         };
@@ -94,14 +113,22 @@ final class PortSession implements TaskExec.Session {
     @Override
     public int await() throws InterruptedException {
         ended.await();
-        return 0;
+        return broken ? 1 : 0;
+    }
+
+    private void broke() {
+        broken = true;
+        ended.countDown();
+        ended.countDown();
     }
 
     @Override
     public void close() {
-        ended.countDown();
-        try {
-            socket.close();
+        try (socket) {
+            if (ended.getCount() > 0) {
+                broke();
+                socket.setOption(StandardSocketOptions.SO_LINGER, 0);
+            }
         } catch (IOException e) {
             // The descriptor is released all the same.
         }

@@ -1,14 +1,17 @@
 package io.osmia.agent.internal.task;
 
+import com.google.common.collect.Sets;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.probes.CommandProber;
 import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.ExecutorTask;
+import io.osmia.api.executor.SimpleExecutor;
 import io.osmia.api.executor.TaskController;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Handle and controller of a task, as made by its executor. */
@@ -36,7 +39,7 @@ record HandleAndController(TaskHandle handle, TaskController controller) {
             container = VariableSecrets.withoutFiles(TaskMapping.container(task), container);
         }
         if (check) {
-            Optional<String> field = UnhonouredFields.first(task, container, offer.description().honours())
+            Optional<String> field = UnhonouredFields.first(task, container, honoured(offer))
                     .or(() -> SecretRenewals.unsupported(task, offer))
                     .or(() -> CommandProber.unsupported(task, offer));
             if (field.isPresent()) {
@@ -51,6 +54,13 @@ record HandleAndController(TaskHandle handle, TaskController controller) {
         ExecutorTask mapped = context.map(task, container);
         TaskHandle handle = known == null ? offer.executor().handle(mapped, TaskMapping.digest(task)) : known;
         return new HandleAndController(handle, offer.executor().controller(mapped, handle));
+    }
+
+    /** A simple executor gets the grace period as an argument of its stop. */
+    private static Set<String> honoured(ExecutorRegistry.Offer offer) {
+        Set<String> declared = offer.description().honours();
+        return offer.executor() instanceof SimpleExecutor ? Sets.union(declared, Set.of("stop_grace_period"))
+                : declared;
     }
 
     private static String name(ExecutorRegistry.Offer offer) {

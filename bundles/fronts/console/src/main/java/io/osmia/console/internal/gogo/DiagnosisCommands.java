@@ -1,0 +1,79 @@
+package io.osmia.console.internal.gogo;
+
+import io.osmia.api.program.Program;
+import io.osmia.api.program.ProgramResult;
+import io.osmia.shell.offline.NodeDiagnosis;
+import io.osmia.shell.process.ExitCode;
+import io.osmia.text.VisibleText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.felix.service.command.Descriptor;
+import org.apache.felix.service.command.Process;
+
+/** What an administrator without a login on the machine needs to look into this node. */
+public final class DiagnosisCommands {
+
+    static final String SCOPE = "node";
+    static final List<String> NAMES = List.of("log", "loglevel", "threads", "doctor");
+
+    private static final Duration DOCTOR_LIMIT = Duration.ofMinutes(2);
+
+    private final Path home;
+    private final Path stateDir;
+
+    /** @param home the folder of the distribution */
+    DiagnosisCommands(Path home, Path stateDir) {
+        this.home = home;
+        this.stateDir = stateDir;
+    }
+
+    @Descriptor("prints the end of this node's log, without debug lines")
+    public String log() throws InterruptedException {
+        return ask("log");
+    }
+
+    @Descriptor("changes this node's log level until it stops")
+    public String loglevel(@Descriptor("error|warn|info|debug") String[] words) throws InterruptedException {
+        if (words.length != 1 || !NodeDiagnosis.LEVELS.contains(words[0])) {
+            throw new LineRefusal(ExitCode.USAGE, "write 'loglevel " + String.join("|", NodeDiagnosis.LEVELS) + "'");
+        }
+        return ask(words[0]);
+    }
+
+    @Descriptor("prints the threads of this node with their stacks")
+    public String threads() throws InterruptedException {
+        return ask("threads");
+    }
+
+    @Descriptor("runs 'osmia node doctor' on this node's machine")
+    public void doctor() throws InterruptedException {
+        try {
+            ProgramResult result = Program
+                    .of(home.resolve("bin/osmia").toString(), "node", "doctor", "--state-dir", stateDir.toString())
+                    .environment(Map.of("OSMIA_JAVA_HOME", System.getProperty("java.home"))).mergeErrors()
+                    .run(DOCTOR_LIMIT);
+            Process.Utils.current().out().println(visible(result.output()));
+            if (!result.succeeded()) {
+                throw new LineRefusal(ExitCode.REFUSED, "the doctor has found a problem");
+            }
+        } catch (IOException e) {
+            throw new LineRefusal(ExitCode.REFUSED, "the doctor cannot run: " + e.getMessage());
+        }
+    }
+
+    private String ask(String request) throws InterruptedException {
+        try {
+            return visible(NodeDiagnosis.ask(stateDir, request));
+        } catch (IOException e) {
+            throw new LineRefusal(ExitCode.REFUSED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static String visible(String text) {
+        return text.lines().map(line -> VisibleText.line(line.replace("\t", "    "))).collect(Collectors.joining("\n"));
+    }
+}

@@ -1,0 +1,5 @@
+/** The strategy {@code gang}. */
+@NullMarked
+package io.osmia.strategy.gang;
+
+import org.jspecify.annotations.NullMarked;
