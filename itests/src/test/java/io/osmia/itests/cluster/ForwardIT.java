@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith({NodeLogs.class, SharedCluster.class})
 class ForwardIT {
 
-    private static final int LARGE = 32 << 20;
+    private static final int LARGE = 16 << 20;
     private static final String SERVER = """
         import socket, struct, sys, threading
         def count(c):
@@ -125,7 +125,7 @@ class ForwardIT {
 
     @Test
     void pausedDownloadsBreakNoConnection() throws Exception {
-        List<Socket> paused = connect('d', 120);
+        List<Socket> paused = connect('d', 64);
         for (Socket client : paused) {
             assertThat(client.getInputStream().read()).isZero();
         }

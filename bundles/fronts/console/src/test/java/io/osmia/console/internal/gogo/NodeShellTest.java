@@ -44,9 +44,11 @@ class NodeShellTest {
 
     @Test
     void whereComparesNumbers() throws IOException {
-        assertThat(consoles.run(OPERATOR, "service ls | where replicas>=0 replicas<100 | count").out())
-                .isEqualTo("2\n");
-        assertThat(consoles.run(VIEWER, "service ls | where 'replicas>100'").code()).isEqualTo(1);
+        manager.addService("id3", "5");
+        manager.addService("id4", "20");
+        assertThat(consoles.run(OPERATOR, "service ls | where name>=5 name<20 | get id").out()).isEqualTo("id3\n");
+        assertThat(consoles.run(VIEWER, "service ls | where name>5 | get id").out()).isEqualTo("id4\n");
+        assertThat(consoles.run(VIEWER, "service ls | where 'name>100'").code()).isEqualTo(1);
         assertThat(consoles.run(VIEWER, "service ls | where 'replicas>many'").err()).contains("'many' is no number");
     }
 

@@ -3,10 +3,15 @@ package io.osmia.agent.internal.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.journal.JournalEntry;
+import io.osmia.api.executor.ExecutorDescription;
 import io.osmia.api.executor.ExecutorException;
+import io.osmia.api.executor.ExecutorTask;
 import io.osmia.api.executor.Recovery;
+import io.osmia.api.executor.SimpleExecutor;
+import io.osmia.api.executor.TaskExit;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.wire.Killed;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -14,8 +19,11 @@ import io.osmia.wire.swarmkit.TaskStatus;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class WorkerTest extends WithWorker {
 
@@ -100,6 +108,32 @@ class WorkerTest extends WithWorker {
         TaskStatus rejected = reports.await("t", TaskState.REJECTED);
         assertThat(rejected.getErr()).isEqualTo("osmia/host: no command");
         assertThat(rejected.getMessage()).isEqualTo("resolving controller failed");
+    }
+
+    @Test
+    void aSimpleExecutorGetsTheGracePeriodWithoutDeclaringIt(@TempDir Path folder) throws Exception {
+        CompletableFuture<Duration> given = new CompletableFuture<>();
+        executors.add(
+                new SimpleExecutor(ExecutorDescription.builder("simple", "1").images("sample/demo").build(), folder) {
+                    @Override
+                    protected void start(ExecutorTask task) {}
+
+                    @Override
+                    protected Optional<TaskExit> exit(String taskId) {
+                        return Optional.of(TaskExit.of(0)).filter(_ -> given.isDone());
+                    }
+
+                    @Override
+                    protected void stop(String taskId, Duration grace) {
+                        given.complete(grace);
+                    }
+                });
+        ContainerSpec spec = ContainerSpec.newBuilder().setImage("sample/demo")
+                .setStopGracePeriod(Times.of(Duration.ofSeconds(42))).build();
+        worker.update(Tasks.update(Tasks.task("t", TaskState.RUNNING, spec)));
+        reports.await("t", TaskState.RUNNING);
+        worker.update(Tasks.update(Tasks.task("t", TaskState.SHUTDOWN, spec)));
+        assertThat(given).succeedsWithin(BOUND).isEqualTo(Duration.ofSeconds(42));
     }
 
     @Test
