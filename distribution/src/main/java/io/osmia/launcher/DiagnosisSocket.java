@@ -73,6 +73,7 @@ final class DiagnosisSocket implements AutoCloseable {
             case "phase" -> node.state().phase() + " " + node.state().role();
             case "stall" -> String.valueOf(isLeaderStalled());
             case "log" -> Logging.TAIL.text();
+            case "debug-log" -> Logging.TAIL_WITH_DEBUG.text();
             case "threads" -> threads();
             default -> "this node does not know the request";
         };

@@ -7,7 +7,7 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
-/** Keeps the end of the log for a report. It leaves out debug lines, in which libraries print whole requests. */
+/** Keeps the end of the log. */
 final class LogTail extends Handler {
 
     private static final int MOST_CHARACTERS = 256 << 10;
@@ -16,9 +16,13 @@ final class LogTail extends Handler {
     private final Deque<String> records = new ArrayDeque<>();
     private int characters;
 
+    LogTail(Level least) {
+        setLevel(least);
+    }
+
     @Override
     public void publish(LogRecord record) {
-        if (record.getLevel().intValue() >= Level.INFO.intValue() && isLoggable(record)) {
+        if (isLoggable(record)) {
             add(ErrorText.shortened(getFormatter().format(record)));
         }
     }

@@ -2,6 +2,7 @@ package io.osmia.launcher;
 
 import io.osmia.text.Terminal;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.logging.ConsoleHandler;
@@ -33,7 +34,13 @@ final class Logging {
     /** LogManager only has weak references to loggers; without this set their levels would be lost. */
     private static final Set<Logger> KEPT = new HashSet<>();
 
-    static final LogTail TAIL = new LogTail();
+    /** These print the bytes of each call, or the arguments of each program, at the level debug. */
+    private static final List<String> NEVER_DEBUG = List.of("io.grpc.netty.NettyServerHandler",
+            "io.grpc.netty.NettyClientHandler", "java.lang.ProcessBuilder");
+
+    /** For a report, which users pass on. */
+    static final LogTail TAIL = new LogTail(Level.INFO);
+    static final LogTail TAIL_WITH_DEBUG = new LogTail(Level.FINE);
 
     private Logging() {}
 
@@ -43,14 +50,16 @@ final class Logging {
         Handler handler = new ConsoleHandler();
         handler.setLevel(Level.ALL);
         handler.setFormatter(new LogFormat(Terminal.isStandardError()));
-        TAIL.setFormatter(new LogFormat(false));
-        TAIL.setFilter(new RatisWarnings());
         Logger root = Logger.getLogger("");
         for (Handler former : root.getHandlers()) {
             root.removeHandler(former);
         }
         root.addHandler(handler);
-        root.addHandler(TAIL);
+        for (LogTail tail : List.of(TAIL, TAIL_WITH_DEBUG)) {
+            tail.setFormatter(new LogFormat(false));
+            tail.setFilter(new RatisWarnings());
+            root.addHandler(tail);
+        }
         Filter warnings = new RatisWarnings();
         handler.setFilter(record -> root.isLoggable(Level.FINE) || warnings.isLoggable(record));
         setLevel(level);
@@ -70,6 +79,11 @@ final class Logging {
             logger.setLevel(debug || least.intValue() > quiet.intValue() ? least : quiet);
             KEPT.add(logger);
         });
+        for (String name : NEVER_DEBUG) {
+            Logger logger = Logger.getLogger(name);
+            logger.setLevel(least == Level.FINE ? Level.INFO : null);
+            KEPT.add(logger);
+        }
     }
 
     /** Turns logging off, also for threads that still run. */

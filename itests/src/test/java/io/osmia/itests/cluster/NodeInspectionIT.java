@@ -49,6 +49,9 @@ class NodeInspectionIT {
     void theShellHasTheLogTheThreadsAndTheDoctor() {
         assertThat(operator.runs("shell", "log | grep gang")).contains("strategy gang");
         assertThat(operator.runs("shell", "threads | grep diagnosis")).contains("diagnosis-answer");
+        operator.runs("shell", "loglevel debug");
+        operator.runs("network create debugged");
+        assertThat(operator.runs("shell", "log")).contains(" FINE ").doesNotContain("INBOUND DATA");
         assertThat(operator.runs("shell", "loglevel info")).contains("the log level is info");
         assertThat(operator.tries("shell", "loglevel loud").code()).isEqualTo(2);
         assertThat(operator.tries("shell", "doctor").out()).containsPattern("(?m)^java ");

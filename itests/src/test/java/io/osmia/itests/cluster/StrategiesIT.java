@@ -7,6 +7,7 @@ import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.problems.Operator;
 import io.osmia.model.Ownership;
+import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +28,20 @@ class StrategiesIT {
 
     @TempDir(factory = OnDisk.class)
     Path dir;
+
+    @Test
+    void aGangWaitsAsAWholeUntilAnUpdateMakesItFit() throws Exception {
+        try (Cluster cluster = Cluster.inJvm(dir)) {
+            Operator operator = new Operator(cluster.found("m1", "--generic-node-resources", "seat=2"));
+            operator.runs("service create --name train --replicas 3 --strategy gang --generic-resource seat=1"
+                    + " osmia/host sleep 1000");
+            operator.awaits("task why train.3", "places\\s+the\\s+3\\s+waiting\\s+tasks\\s+together");
+            assertThat(operator.manager().tasks()).extracting(Task::getNodeId).containsOnly("");
+
+            operator.runs("service update train --generic-resource-rm seat --update-monitor 1s --wait --timeout 1m");
+            assertThat(operator.manager().running()).hasSize(3);
+        }
+    }
 
     @Test
     void aStrategyGetsItsInputsCombinesRefusesAndSurvivesABadLabel() throws Exception {

@@ -3,6 +3,7 @@ package io.osmia.scheduler;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,11 @@ public interface PlacementRules {
     /** The reasons for which the installed strategies of a service refuse its spec (rule 4.4.13). */
     default List<String> strategyObjections(View view, ServiceSpec spec) {
         return List.of();
+    }
+
+    /** Whether an installed strategy of the service places all of its waiting tasks or none (rule 4.4.16). Calls no plugin. */
+    default boolean placesTogether(View view, Service service) {
+        return false;
     }
 
     /** Why the executor that all nodes would use refuses the spec (rule 4.4.13). */

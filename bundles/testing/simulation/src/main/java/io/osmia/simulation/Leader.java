@@ -20,6 +20,7 @@ import io.osmia.orchestrator.internal.service.GlobalOrchestrator;
 import io.osmia.orchestrator.internal.service.JobOrchestrator;
 import io.osmia.orchestrator.internal.service.JobTimer;
 import io.osmia.orchestrator.internal.service.ReplicatedOrchestrator;
+import io.osmia.orchestrator.internal.task.PlacementCheck;
 import io.osmia.pluginhost.Attempts;
 import io.osmia.roles.Ids;
 import io.osmia.roles.Membership;
@@ -66,7 +67,7 @@ final class Leader implements AutoCloseable {
         this.mortal = store;
         Placement placement = cluster.placement();
         add("allocator", store, new Allocator());
-        addOrchestrator("replicated", ids -> new ReplicatedOrchestrator(ids, placement::check));
+        addOrchestrator("replicated", ids -> new ReplicatedOrchestrator(ids, PlacementCheck.of(placement)));
         addOrchestrator("global", ids -> new GlobalOrchestrator(ids, placement::check));
         add("enforcer", store, new ConstraintEnforcer(placement::check));
         add("reaper", store, new TaskReaper());

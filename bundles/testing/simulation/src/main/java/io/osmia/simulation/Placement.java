@@ -6,13 +6,16 @@ import io.osmia.constraint.node.NodeConstraints;
 import io.osmia.pluginhost.CallTracker;
 import io.osmia.pluginhost.InstalledPlugin;
 import io.osmia.scheduler.PlacementRules;
+import io.osmia.scheduler.internal.StrategyChoice;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
 import io.osmia.scheduler.internal.plugin.PluginSet;
+import io.osmia.store.View;
 import io.osmia.strategy.gang.AllOrNothing;
 import io.osmia.strategy.leastloaded.LeastLoadedStrategy;
 import io.osmia.strategy.spread.SpreadStrategy;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
 import java.util.Optional;
 import org.osgi.framework.Version;
 
@@ -36,6 +39,11 @@ final class Placement implements PlacementRules {
 
     ConstraintCompiler plugins() {
         return plugins;
+    }
+
+    @Override
+    public boolean placesTogether(View view, Service service) {
+        return StrategyChoice.isGang(view, service, plugins.plugins());
     }
 
     /** The simulation uses valid constraints only. */

@@ -12,6 +12,7 @@ import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.UpdateStatus.UpdateState;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,8 +53,16 @@ record GangMembers(Service service, List<Task> stored, List<Task> waiting, List<
         ReplicatedJob job = service.getSpec().getReplicatedJob();
         long slots = service.getSpec().hasReplicatedJob() ? Math.min(job.getMaxConcurrent(), job.getTotalCompletions())
                 : service.getSpec().getReplicated().getReplicas();
-        return stored.stream().anyMatch(task -> needsNode(task) && task.getStatus().getState() == TaskState.NEW)
+        return isBeingReplaced()
+                || stored.stream().anyMatch(task -> needsNode(task) && task.getStatus().getState() == TaskState.NEW)
                 || stored.stream().filter(this::isOfPresentRun).mapToLong(Task::getSlot).distinct().count() < slots;
+    }
+
+    /** An update replaces all tasks of a gang at once while none of them has a node. */
+    private boolean isBeingReplaced() {
+        UpdateState state = service.getUpdateStatus().getState();
+        return placed.isEmpty() && (state == UpdateState.UPDATING || state == UpdateState.ROLLBACK_STARTED)
+                && waiting.stream().anyMatch(task -> !task.getSpec().equals(waiting.getFirst().getSpec()));
     }
 
     private boolean isOfPresentRun(Task task) {
@@ -88,7 +97,6 @@ record GangMembers(Service service, List<Task> stored, List<Task> waiting, List<
     /** Tasks with local data do not give way. */
     private boolean isIncompleteGang(Round round) {
         return !waiting.isEmpty() && !placed.isEmpty() && !DataScheduling.binds(round.view, placed.getFirst())
-                && round.plugins().strategies(Group.of(round.view, waiting)) instanceof Strategies.Ready ready
-                && ready.gang().isPresent();
+                && StrategyChoice.isGang(round.view, service, round.plugins().current().plugins());
     }
 }

@@ -26,6 +26,7 @@ import io.osmia.store.View;
 import io.osmia.wire.swarmkit.EngineDescription;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.time.Duration;
@@ -132,6 +133,11 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
                     e);
             return Optional.empty();
         });
+    }
+
+    @Override
+    public boolean placesTogether(View view, Service service) {
+        return StrategyChoice.isGang(view, service, plugins.get().plugins());
     }
 
     @Override

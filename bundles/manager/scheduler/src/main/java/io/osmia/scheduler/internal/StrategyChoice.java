@@ -1,11 +1,16 @@
 package io.osmia.scheduler.internal;
 
+import io.osmia.api.scheduling.GangStrategy;
 import io.osmia.api.scheduling.TaskGroup;
+import io.osmia.scheduler.internal.plugin.PluginSet;
 import io.osmia.settings.ServiceSettings;
+import io.osmia.settings.StrategyWeight;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Cluster;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +20,7 @@ import java.util.Optional;
  * @param name its name, or several with weights
  * @param insists whether a label names the strategy; the built-in order may then not replace it
  */
-record StrategyChoice(String name, boolean insists) {
+public record StrategyChoice(String name, boolean insists) {
 
     static final String LABEL = ServiceSettings.STRATEGY.key();
     /** Names the strategy in shadow (rule 4.4.10). */
@@ -26,6 +31,14 @@ record StrategyChoice(String name, boolean insists) {
 
     static StrategyChoice of(View view, TaskGroup group) {
         return labelled(view, group, LABEL).orElse(UNNAMED);
+    }
+
+    /** Whether one of the service's strategies is an installed {@link GangStrategy}. */
+    public static boolean isGang(View view, Service service, PluginSet installed) {
+        ServiceSpec spec = service.getSpec();
+        String name = of(view, Group.forPlugins(service.getId(), spec.getAnnotations(), spec.getTask(), 1)).name();
+        return StrategyWeight.parse(name).stream().flatMap(part -> installed.strategy(part.name()).stream())
+                .anyMatch(strategy -> strategy.plugin() instanceof GangStrategy);
     }
 
     /** The strategy that is to be compared with the one that places the task. */

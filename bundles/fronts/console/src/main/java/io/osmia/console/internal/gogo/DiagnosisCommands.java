@@ -31,9 +31,10 @@ public final class DiagnosisCommands {
         this.stateDir = stateDir;
     }
 
-    @Descriptor("prints the end of this node's log, without debug lines")
-    public String log() throws InterruptedException {
-        return ask("log");
+    @Descriptor("prints the end of this node's log")
+    public String log(String[] words) throws InterruptedException {
+        requireNone("log", words);
+        return ask("debug-log");
     }
 
     @Descriptor("changes this node's log level until it stops")
@@ -45,12 +46,14 @@ public final class DiagnosisCommands {
     }
 
     @Descriptor("prints the threads of this node with their stacks")
-    public String threads() throws InterruptedException {
+    public String threads(String[] words) throws InterruptedException {
+        requireNone("threads", words);
         return ask("threads");
     }
 
     @Descriptor("runs 'osmia node doctor' on this node's machine")
-    public void doctor() throws InterruptedException {
+    public void doctor(String[] words) throws InterruptedException {
+        requireNone("doctor", words);
         try {
             ProgramResult result = Program
                     .of(home.resolve("bin/osmia").toString(), "node", "doctor", "--state-dir", stateDir.toString())
@@ -62,6 +65,13 @@ public final class DiagnosisCommands {
             }
         } catch (IOException e) {
             throw new LineRefusal(ExitCode.REFUSED, "the doctor cannot run: " + e.getMessage());
+        }
+    }
+
+    private static void requireNone(String command, String[] words) {
+        if (words.length > 0) {
+            throw new LineRefusal(ExitCode.USAGE,
+                    "'" + command + "' takes no arguments; filter its output with 'grep' or 'tail'");
         }
     }
 

@@ -44,7 +44,7 @@ final class Where extends PipeFilter {
         }
         int equals = condition.indexOf('=');
         if (equals < 1) {
-            throw Failure.usage("'" + condition + "' is not COLUMN=TEXT");
+            throw Failure.usage("'" + condition + "' is not COLUMN=TEXT or COLUMN>NUMBER, without blanks");
         }
         boolean not = condition.charAt(equals - 1) == '!';
         int column = column(table.header(), condition.substring(0, not ? equals - 1 : equals));

@@ -50,6 +50,7 @@ public final class SetPolicy {
     private final Supplier<Boolean> startsFirst;
     private final Supplier<Collection<List<Task>>> wantedBySlot;
     private final Supplier<Boolean> gathers;
+    private final Supplier<Boolean> waitsAsGang;
     private final Supplier<Long> moving;
     private final Supplier<List<String>> evicted;
     /** The moves that the plans for this state have begun. */
@@ -66,6 +67,8 @@ public final class SetPolicy {
         this.wantedBySlot = Suppliers.memoize(() -> SlotTasks.of(view, service).values().stream()
                 .map(slot -> slot.stream().filter(TaskStates::runnable).toList()).toList());
         this.gathers = Suppliers.memoize(() -> slotsAtOnce() == 0 && wanted().anyMatch(this::isBeingPrepared));
+        this.waitsAsGang = Suppliers.memoize(() -> parts.placement().placesTogether(view, service)
+                && wanted().allMatch(task -> task.getNodeId().isEmpty()));
         this.moving = Suppliers.memoize(() -> wantedBySlot.get().stream()
                 .filter(slot -> slot.size() > 1
                         && slot.stream().anyMatch(task -> isDrained(task) && TaskConditions.of(view, task).isWorking()))
@@ -127,6 +130,11 @@ public final class SetPolicy {
     /** Whether all slots are updated at once, and one still prepares its candidate. They then wait, to stop together. */
     boolean gathers() {
         return gathers.get();
+    }
+
+    /** Whether no task has a node, and the strategy places them only together. A single new task would wait for ever (rule 4.4.16). */
+    public boolean waitsAsGang() {
+        return waitsAsGang.get();
     }
 
     private boolean isBeingPrepared(Task task) {

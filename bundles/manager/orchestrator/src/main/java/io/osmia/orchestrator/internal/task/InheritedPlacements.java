@@ -85,4 +85,9 @@ public final class InheritedPlacements implements PlacementCheck {
                 .anyMatch(plugin -> !plugin.getVersion().equals(evaluator.version()));
         return isUnrecorded || OwnPlugins.differ(view, managers, evaluator.bundle());
     }
+
+    @Override
+    public boolean placesTogether(View view, Service service) {
+        return rules.placesTogether(view, service);
+    }
 }

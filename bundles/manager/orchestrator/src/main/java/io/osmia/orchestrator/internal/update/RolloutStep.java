@@ -109,7 +109,8 @@ final class RolloutStep {
         }
         long most = rules.slotsAtOnce(view, service);
         int inProgress = slots.busy().size() + admitted.size() - (slots.hasIdle() ? blocked : 0);
-        return most == 0 || Long.compareUnsigned(inProgress, most) < 0 || (slots.hasFailing() && mayLackQuorum());
+        return most == 0 || Long.compareUnsigned(inProgress, most) < 0 || policy.waitsAsGang()
+                || (slots.hasFailing() && mayLackQuorum());
     }
 
     /** Whether the new tasks may be unready only because the other members are. They then hold up no unready slot (rule 3.19.4). */
