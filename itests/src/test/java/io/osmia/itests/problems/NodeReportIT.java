@@ -52,6 +52,7 @@ class NodeReportIT {
             assertThat(onMachine(node, "log-level", "loud").err()).contains("'loud' is no level");
             assertThat(onMachine(node, "log-level", "debug").code()).isZero();
             String token = cluster.tokens().getWorker();
+            operator.runs("shell", "network create debugged");
             node.awaitLog(" FINE ");
             Path file = dir.resolve("report");
             assertThat(report(node, file))
