@@ -16,9 +16,15 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.Socket;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -34,14 +40,14 @@ class ForwardIT {
 
     private static final int LARGE = 16 << 20;
     private static final String SERVER = """
-        import socket, struct, sys, threading
+        import select, socket, struct, sys, threading
         def count(c):
             n = 0
             while piece := c.recv(65536): n += len(piece)
             return n
         def serve(c):
             with c:
-                what = c.recv(1)
+                what = c.recv(1) if select.select([c], [], [], 5)[0] else b'e'
                 if what == b'e': c.sendall(b'e')
                 if what == b'd': c.sendall(bytes(%d))
                 if what == b'r':
@@ -114,11 +120,18 @@ class ForwardIT {
         operator.awaits("service logs server", "complete " + LARGE);
     }
 
+    /** The server speaks first, as MySQL's does. A client that sends something would repair a dropped handshake by that. */
     @Test
     void aBurstLosesNoConnection() throws Exception {
-        for (Socket client : connect('e', 300)) {
-            try (client) {
-                assertThat(client.getInputStream().readAllBytes()).asString().isEqualTo("e");
+        Callable<String> greeting = () -> {
+            try (Socket client = new Socket(local.host(), local.port())) {
+                client.setSoTimeout(60_000);
+                return new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            }
+        };
+        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Future<String> answer : clients.invokeAll(Collections.nCopies(300, greeting))) {
+                assertThat(answer.get()).isEqualTo("e");
             }
         }
     }
