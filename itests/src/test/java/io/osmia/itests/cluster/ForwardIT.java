@@ -104,11 +104,14 @@ class ForwardIT {
 
     @Test
     void anUploadThatBreaksOffIsAnErrorForTheTask() throws IOException {
-        try (Socket client = connect('u')) {
-            assertThat(client.getInputStream().readNBytes(2)).hasSize(2);
-            client.setSoLinger(true, 0);
+        int uploads = 200; // several threads close each connection, in any order
+        for (int i = 0; i < uploads; i++) {
+            try (Socket client = connect('u')) {
+                assertThat(client.getInputStream().readNBytes(2)).hasSize(2);
+                client.setSoLinger(true, 0);
+            }
         }
-        operator.awaits("service logs server", "reset");
+        operator.awaits("service logs server", "(?s)^(?>.*?reset){" + uploads + "}");
     }
 
     @Test

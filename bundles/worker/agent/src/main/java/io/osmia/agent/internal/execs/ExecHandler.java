@@ -91,11 +91,11 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
     public void onCompleted() {
         over = true;
         ready.release(2);
+        input.add(GONE);
         Session running = session;
         if (running != null) {
             running.close();
         }
-        input.add(GONE); // last, or the input would end as if it were complete
     }
 
     private void run() {
@@ -177,6 +177,9 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
                 reads = reads && feed(running, stdin, next);
                 // The next message is requested even if the program no longer reads, so the client is not blocked.
                 call().request(1);
+            }
+            if (over) {
+                running.close(); // before the input is closed, which would look as if it were complete
             }
         } catch (IOException e) {
             LOG.debug("task exec: the input has ended: {}", e.toString());

@@ -39,7 +39,9 @@ final class PortSession implements TaskExec.Session {
 
     /** @param halfClose whether the input continues after the task has closed its side */
     static PortSession open(TaskPort port, boolean halfClose) throws ExecutorException, InterruptedException {
-        FutureTask<SocketChannel> connection = new FutureTask<>(port::open);
+        // The connection is reset unless close() finds it complete, so also when this process ends.
+        FutureTask<SocketChannel> connection =
+                new FutureTask<>(() -> port.open().setOption(StandardSocketOptions.SO_LINGER, 0));
         Thread.ofPlatform().daemon().name("forward-connect").start(connection);
         try {
             return new PortSession(connection.get(TIME_LIMIT.toSeconds(), TimeUnit.SECONDS), halfClose);
@@ -127,7 +129,8 @@ final class PortSession implements TaskExec.Session {
         try (socket) {
             if (ended.getCount() > 0) {
                 broke();
-                socket.setOption(StandardSocketOptions.SO_LINGER, 0);
+            } else if (!broken) {
+                socket.setOption(StandardSocketOptions.SO_LINGER, -1);
             }
         } catch (IOException e) {
             // The descriptor is released all the same.
