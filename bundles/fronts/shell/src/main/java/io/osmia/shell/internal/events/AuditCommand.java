@@ -1,18 +1,17 @@
 package io.osmia.shell.internal.events;
 
-import io.osmia.client.text.PointInTime;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.SinceFlag;
 import io.osmia.shell.internal.text.TextTable;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.AuditRecord;
 import io.osmia.wire.osmia.ListAuditRecordsRequest;
 import io.osmia.wire.osmia.ListAuditRecordsResponse;
-import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -68,12 +67,8 @@ public final class AuditCommand extends SessionCommand {
         ListAuditRecordsRequest.Builder request =
                 ListAuditRecordsRequest.newBuilder().setLimit(tail).setName(name).setObject(object)
                         .setChangesOnly(changes);
-        try {
-            if (since != null) {
-                request.setSince(Times.of(PointInTime.parse(since, session.now(), ZoneId.systemDefault())));
-            }
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage("--since: " + e.getMessage());
+        if (since != null) {
+            request.setSince(Times.of(SinceFlag.parse(since, session.now())));
         }
         return request.build();
     }

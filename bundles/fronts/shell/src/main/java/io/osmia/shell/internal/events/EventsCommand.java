@@ -6,12 +6,12 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.OsmiaClient;
 import io.osmia.client.connect.ManagerAddress;
-import io.osmia.client.text.PointInTime;
 import io.osmia.shell.internal.command.Entry;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.OutputOptions;
 import io.osmia.shell.internal.command.SessionCommand;
+import io.osmia.shell.internal.command.SinceFlag;
 import io.osmia.shell.internal.command.Slots;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.text.VisibleText;
@@ -27,7 +27,6 @@ import io.osmia.wire.swarmkit.WatchActionKind;
 import io.osmia.wire.swarmkit.WatchMessage;
 import io.osmia.wire.swarmkit.WatchRequest;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Iterator;
@@ -99,12 +98,7 @@ public final class EventsCommand extends SessionCommand {
 
     /** Prints the changes since the time, and returns the version after them. */
     private Version printPast(WatchRequest request) {
-        Instant from;
-        try {
-            from = PointInTime.parse(since, session.now(), ZoneId.systemDefault());
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage("--since: " + e.getMessage());
-        }
+        Instant from = SinceFlag.parse(since, session.now());
         ListChangesResponse past = OverviewsGrpc.newBlockingStub(session.client().channel())
                 .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
                 .listChanges(ListChangesRequest.newBuilder().setWatch(request).build());

@@ -1,10 +1,9 @@
 package io.osmia.shell.internal.task;
 
-import io.osmia.client.text.PointInTime;
 import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.SinceFlag;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import java.time.Instant;
-import java.time.ZoneId;
 import picocli.CommandLine.Option;
 
 /** The flags of the log commands. */
@@ -31,11 +30,7 @@ public final class LogOptions {
 
     /** The earliest time of a line; {@link Instant#EPOCH} for no limit. */
     Instant since(Instant now) {
-        try {
-            return since.isEmpty() ? Instant.EPOCH : PointInTime.parse(since, now, ZoneId.systemDefault());
-        } catch (IllegalArgumentException e) {
-            throw Failure.usage("--since: " + e.getMessage());
-        }
+        return since.isEmpty() ? Instant.EPOCH : SinceFlag.parse(since, now);
     }
 
     boolean showsTimes() {
