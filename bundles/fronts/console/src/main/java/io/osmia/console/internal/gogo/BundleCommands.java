@@ -107,7 +107,7 @@ public final class BundleCommands {
         lines.add("-".repeat(heading.length()));
     }
 
-    private static String visible(List<String> lines) {
+    static String visible(List<String> lines) {
         return lines.stream().map(VisibleText::line).collect(Collectors.joining("\n"));
     }
 

@@ -4,13 +4,11 @@ import io.osmia.api.program.Program;
 import io.osmia.api.program.ProgramResult;
 import io.osmia.shell.offline.NodeDiagnosis;
 import io.osmia.shell.process.ExitCode;
-import io.osmia.text.VisibleText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Process;
 
@@ -84,6 +82,6 @@ public final class DiagnosisCommands {
     }
 
     private static String visible(String text) {
-        return text.lines().map(line -> VisibleText.line(line.replace("\t", "    "))).collect(Collectors.joining("\n"));
+        return BundleCommands.visible(text.replace("\t", "    ").lines().toList());
     }
 }

@@ -91,9 +91,8 @@ public final class RaftPort {
     /** Fails if another program has the port. Ratis would only find that out after it has been closed for it. */
     public void requireFree() throws IOException {
         HostPort listen = HostPort.parse(config.addresses().listenRaft());
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(listen.isWildcard() ? new InetSocketAddress(listen.port())
+        try {
+            probe(listen.isWildcard() ? new InetSocketAddress(listen.port())
                     : new InetSocketAddress(listen.host(), listen.port()));
         } catch (IOException e) {
             Defects.recurs("its Raft port " + listen.port() + " cannot be opened, so no further manager can join;"
@@ -104,12 +103,18 @@ public final class RaftPort {
 
     /** Returns the port of the last run if it is free, because the other members know it; otherwise 0. */
     private static int freeOr(int wanted) {
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.setReuseAddress(true);
-            probe.bind(new InetSocketAddress(wanted));
+        try {
+            probe(new InetSocketAddress(wanted));
             return wanted;
         } catch (IOException e) {
             return 0;
+        }
+    }
+
+    private static void probe(InetSocketAddress address) throws IOException {
+        try (ServerSocket socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(address);
         }
     }
 
