@@ -87,16 +87,17 @@ record GangMembers(Service service, List<Task> stored, List<Task> waiting, List<
     /** The other gangs that run in part, and give way to this one. Those that are stopping come first, and then the least important. */
     List<GangMembers> yielding(Round round) {
         return round.view.find(Table.TASKS, By.observed(TaskState.PENDING)).stream().map(Task::getServiceId).distinct()
-                .flatMap(id -> Stream.ofNullable(round.view.get(Table.SERVICES, id))).map(other -> of(round, other))
-                .filter(other -> PRECEDENCE.compare(this, other) < 0 && other.isIncompleteGang(round))
+                .flatMap(id -> Stream.ofNullable(round.view.get(Table.SERVICES, id)))
+                .filter(other -> StrategyChoice.isGang(round.view, other, round.plugins().current().plugins()))
+                .map(other -> of(round, other))
+                .filter(other -> PRECEDENCE.compare(this, other) < 0 && other.mayGiveWay(round))
                 .sorted(Comparator.comparing((GangMembers other) -> !other.placed.stream().allMatch(Room::isStopping))
                         .thenComparing(PRECEDENCE.reversed()))
                 .toList();
     }
 
-    /** Tasks with local data do not give way. */
-    private boolean isIncompleteGang(Round round) {
-        return !waiting.isEmpty() && !placed.isEmpty() && !DataScheduling.binds(round.view, placed.getFirst())
-                && StrategyChoice.isGang(round.view, service, round.plugins().current().plugins());
+    /** Whether the gang runs in part, and has no local data. */
+    private boolean mayGiveWay(Round round) {
+        return !waiting.isEmpty() && !placed.isEmpty() && !DataScheduling.binds(round.view, placed.getFirst());
     }
 }

@@ -88,13 +88,12 @@ record PlacementSurvey(View view, ConstraintCompiler plugins, Containment blocke
                 continue;
             }
             boolean movable = unplaceable.isEmpty() && !global && !DataScheduling.returns(view, task);
-            List<Optional<Veto>> ofNodes =
-                    movable ? view.find(Table.NODES, By.ALL).stream().map(vetoAt).toList() : List.of(why);
-            if (ofNodes.stream().allMatch(Optional::isPresent)) {
-                impacts.put(task.getId(),
-                        PluginImpacts.of(task, PluginImpact.Effect.NO_NODE, why.get().reason()).toBuilder()
-                                .setTemporary(ofNodes.stream().anyMatch(veto -> !veto.orElseThrow().lasting()))
-                                .build());
+            List<Node> alternatives = movable ? view.find(Table.NODES, By.ALL) : List.of();
+            if (alternatives.stream().map(vetoAt).allMatch(Optional::isPresent)) {
+                boolean lasting = why.get().lasting()
+                        && alternatives.stream().map(vetoAt).allMatch(veto -> veto.orElseThrow().lasting());
+                impacts.put(task.getId(), PluginImpacts.of(task, PluginImpact.Effect.NO_NODE, why.get().reason())
+                        .toBuilder().setTemporary(!lasting).build());
             }
         }
     }
