@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * stdout|stderr P|F TEXT}. P marks a partial line that the next entry continues. The beginning of the file may become a
  * hole while it is read.
  */
-final class ContainerLog implements AutoCloseable {
+final class ContainerLog implements TaskLog {
 
     private static final int BLOCK = 64 * 1024;
 
@@ -45,6 +45,12 @@ final class ContainerLog implements AutoCloseable {
     /** Start of the current entry. */
     private long at;
 
+    /** The bytes that became a hole before they were read, and that no line has reported yet. */
+    private long discarded;
+
+    /** Limits the first drain after a search for the tail. */
+    private long tailEnd = Long.MAX_VALUE;
+
     /** One of the two streams, with the beginning of its unfinished line. */
     private static final class Stream {
         final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -55,7 +61,7 @@ final class ContainerLog implements AutoCloseable {
     /**
      * @param position is updated to the end of the delivered output
      */
-    ContainerLog(Path path, OutputRequest request, OutputPosition position, boolean resumed) throws IOException {
+    ContainerLog(Path path, OutputRequest request, OutputPosition position) throws IOException {
         this.path = path;
         this.request = request;
         this.position = position;
@@ -64,10 +70,12 @@ final class ContainerLog implements AutoCloseable {
             Files.write(path, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
         this.file = new RandomAccessFile(path.toFile(), "r");
-        if (!resumed && request.tail() >= 0) {
-            seekTail(request.tail());
-        }
-        seek(Math.min(position.of(false), position.of(true)));
+        seekPosition();
+    }
+
+    private void seekPosition() throws IOException {
+        long head = OutputHead.of(path);
+        seek(Math.max(head <= file.length() ? head : 0, Math.min(position.of(false), position.of(true))));
     }
 
     private void seek(long offset) throws IOException {
@@ -76,18 +84,41 @@ final class ContainerLog implements AutoCloseable {
         entry.reset();
     }
 
-    /** Sets the position to the start of the last lines of the wanted streams. */
-    private void seekTail(int lines) throws IOException {
+    /** Reads ever longer ends of the file. Each stream may begin and end with an incomplete line there, so four more are needed. */
+    @Override
+    public void seekTail(int count, boolean ended) throws IOException {
+        long end = file.length();
+        tailEnd = end;
+        long head = Math.min(OutputHead.of(path), end);
+        long start = end;
+        for (long size = BLOCK; !findTail(count, start, end, start == head, ended) && start > head; size *= 4) {
+            start = Math.max(head, end - size);
+        }
+        discarded = 0;
+        seekPosition();
+    }
+
+    /**
+     * Sets the position to the last lines of this part of the file, and returns whether it has them all.
+     *
+     * @param aligned whether the part begins with an entry
+     */
+    private boolean findTail(int count, long start, long end, boolean aligned, boolean ended) throws IOException {
         record Line(boolean stderr, long begin) {}
         Deque<Line> last = new ArrayDeque<>();
         long[] partial = {-1, -1};
-        seek(0);
-        eachEntry((begin, bytes) -> {
+        long[] found = {0};
+        seek(start);
+        eachEntry(end, (begin, bytes) -> {
+            if (begin == start && !aligned) {
+                return true;
+            }
             int stream = isStderr(bytes) ? 1 : 0;
             if (partial[stream] < 0 && (stream == 1 ? request.stderr() : request.stdout())) {
                 partial[stream] = begin;
+                found[0]++;
                 last.addLast(new Line(stream == 1, begin));
-                if (last.size() > lines) {
+                if (last.size() > count + 2L) {
                     last.removeFirst();
                 }
             }
@@ -96,9 +127,14 @@ final class ContainerLog implements AutoCloseable {
             }
             return true;
         });
+        long unfinished = ended ? 0 : Arrays.stream(partial).filter(begin -> begin >= 0).count();
+        while (last.size() > count + unfinished) {
+            last.removeFirst();
+        }
         position.set(false, at);
         position.set(true, at);
         last.reversed().forEach(line -> position.set(line.stderr(), line.begin()));
+        return found[0] >= count + 4L;
     }
 
     /** Receives the position of an entry; returns false to stop. */
@@ -106,11 +142,11 @@ final class ContainerLog implements AutoCloseable {
         boolean take(long begin, byte[] bytes);
     }
 
-    /** Visits every complete entry from here to the end of the file; false when the visitor has stopped. */
-    private boolean eachEntry(Entries entries) throws IOException {
+    /** Visits every complete entry from here to this offset; false when the visitor has stopped. */
+    private boolean eachEntry(long end, Entries entries) throws IOException {
         while (true) {
-            int size = file.read(block);
-            if (size < 0) {
+            int size = file.read(block, 0, Math.clamp(end - file.getFilePointer(), 0, BLOCK));
+            if (size <= 0) {
                 return true;
             }
             if (skippedHole(size)) {
@@ -140,6 +176,7 @@ final class ContainerLog implements AutoCloseable {
             if (block[i] == 0) {
                 long head = OutputHead.of(path);
                 if (head > file.getFilePointer() - size && head <= file.length()) {
+                    discarded += head - at;
                     seek(head);
                     return true;
                 }
@@ -149,14 +186,10 @@ final class ContainerLog implements AutoCloseable {
         return false;
     }
 
-    /**
-     * Delivers all complete lines.
-     *
-     * @param last whether no more output will follow, so that an unfinished line is delivered too
-     * @return false when the sink has returned false
-     */
-    boolean drain(Sink sink, boolean last) throws IOException {
-        boolean more = eachEntry((begin, bytes) -> take(begin, bytes, sink));
+    @Override
+    public boolean drain(Sink sink, boolean last) throws IOException {
+        boolean more = eachEntry(Math.min(file.length(), tailEnd), (begin, bytes) -> take(begin, bytes, sink));
+        tailEnd = Long.MAX_VALUE;
         if (!more || !last) {
             return more;
         }
@@ -174,6 +207,10 @@ final class ContainerLog implements AutoCloseable {
         if (text == null || begin < position.of(stderr)) {
             return true;
         }
+        if (discarded > 0 && !sink.line(TaskLog.discarded(discarded, time(bytes), position))) {
+            return false;
+        }
+        discarded = 0;
         if (stream.line.size() == 0) {
             stream.begins = begin;
             stream.time = time(bytes);
@@ -191,7 +228,7 @@ final class ContainerLog implements AutoCloseable {
         // reader gets all of it.
         position.set(!stderr, Math.max(position.of(!stderr), other.line.size() == 0 ? at : other.begins));
         boolean wanted = stderr ? request.stderr() : request.stdout();
-        if (!wanted || stream.time.isBefore(request.since()) || stream.time.isAfter(request.until())) {
+        if (!wanted || !TaskLog.selects(request, stream.time)) {
             return true;
         }
         return sink.line(new OutputLine(stderr, line, stream.time, position.toString()));

@@ -1,19 +1,26 @@
 package io.osmia.executor.process.internal;
 
-import io.osmia.api.executor.TaskOutput.OutputLine;
-import io.osmia.api.executor.TaskOutput.Sink;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 
 /**
  * Reads the lines of an output file to which a task appends. The beginning of the file may become a hole while it is
  * read.
  */
 final class OutputReader implements AutoCloseable {
+
+    /** Receives the lines. */
+    @FunctionalInterface
+    interface Lines {
+        /**
+         * @param end the offset after the line
+         * @param whole false for a piece that the next one continues
+         * @return false to stop reading
+         */
+        boolean take(byte[] data, long end, boolean whole);
+    }
 
     private static final int BLOCK = 8192;
 
@@ -23,48 +30,48 @@ final class OutputReader implements AutoCloseable {
      */
     private static final int LONGEST = 64 * 1024;
 
-    private final boolean stderr;
     private final Path path;
     private final RandomAccessFile file;
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
     private final byte[] block = new byte[BLOCK];
-    private final OutputPosition position;
 
-    /**
-     * Opens the file.
-     *
-     * @param tail number of last lines to begin with; negative to begin at the position
-     * @param position shared by both streams; updated to the end of the delivered output
-     */
-    OutputReader(Path path, boolean stderr, int tail, OutputPosition position) throws IOException {
+    /** The offset of the next byte to read. */
+    private long offset;
+
+    private long discarded;
+
+    OutputReader(Path path) throws IOException {
         this.path = path;
-        this.stderr = stderr;
-        this.position = position;
-        if (!Files.exists(path)) {
-            Files.write(path, new byte[0], java.nio.file.StandardOpenOption.CREATE,
-                    java.nio.file.StandardOpenOption.APPEND);
-        }
         this.file = new RandomAccessFile(path.toFile(), "r");
-        long start = tail < 0 ? position.of(stderr) : startOfLast(tail);
-        file.seek(start);
-        position.set(stderr, start);
     }
 
-    private long startOfLast(int lines) throws IOException {
-        long end = file.length();
-        if (lines == 0) {
+    /** Continues at this offset, or at the first line that is still kept. Returns the offset of that line. */
+    long seek(long start) throws IOException {
+        long head = OutputHead.of(path);
+        offset = head <= file.length() ? Math.max(start, head) : start;
+        line.reset();
+        return offset;
+    }
+
+    /**
+     * The offset of the last lines before this end.
+     *
+     * @param ended whether an unfinished line counts
+     */
+    long startOfLast(int lines, long end, boolean ended) throws IOException {
+        if (lines == 0 && ended) {
             return end;
         }
-        long position = end;
-        long head = Math.min(OutputHead.of(path), end);
-        int wanted = lines;
+        long position = Math.min(end, file.length());
+        long head = Math.min(OutputHead.of(path), position);
+        long wanted = ended ? lines : lines + 1L;
         while (position > head) {
             int size = (int) Math.min(BLOCK, position - head);
             position -= size;
             file.seek(position);
             file.readFully(block, 0, size);
             for (int i = size - 1; i >= 0; i--) {
-                boolean lastByte = position + i == end - 1;
+                boolean lastByte = ended && position + i == end - 1;
                 if (block[i] == '\n' && !lastByte && --wanted == 0) {
                     return position + i + 1;
                 }
@@ -73,31 +80,53 @@ final class OutputReader implements AutoCloseable {
         return head;
     }
 
-    /**
-     * Delivers all complete lines.
-     *
-     * @param last whether no more output will follow, so that an unfinished line is delivered too
-     * @return false when the sink has returned false
-     */
-    boolean drain(Sink sink, boolean last) throws IOException {
-        while (true) {
-            int size = file.read(block);
+    /** Starts again at the beginning if the task has truncated the file. */
+    void noticeTruncation() throws IOException {
+        if (file.length() < offset) {
+            seek(0);
+        }
+    }
+
+    /** Delivers the lines that end up to this offset. Returns false when the receiver has. */
+    boolean readTo(long end, Lines lines) throws IOException {
+        while (offset < end) {
+            file.seek(offset);
+            int size = file.read(block, 0, (int) Math.min(BLOCK, end - offset));
             if (size < 0) {
-                return !last || line.size() == 0 || emit(sink, 0);
+                return true;
             }
-            if (skippedHole(size)) {
-                continue;
-            }
-            for (int i = 0; i < size; i++) {
-                boolean end = block[i] == '\n';
-                if ((end || line.size() == LONGEST) && !emit(sink, end ? 1 : 0)) {
-                    return false;
-                }
-                if (!end) {
-                    line.write(block[i]);
-                }
+            if (!skippedHole(size) && !split(size, lines)) {
+                return false;
             }
         }
+        return true;
+    }
+
+    private boolean split(int size, Lines lines) {
+        for (int i = 0; i < size; i++) {
+            if (block[i] != '\n' && line.size() == LONGEST && !emit(lines, false)) {
+                return false;
+            }
+            offset++;
+            if (block[i] != '\n') {
+                line.write(block[i]);
+            } else if (!emit(lines, true)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Delivers an unfinished last line. */
+    boolean flush(Lines lines) {
+        return line.size() == 0 || emit(lines, true);
+    }
+
+    /** The bytes that became a hole before they were read, since the last call. */
+    long takeDiscarded() {
+        long bytes = discarded;
+        discarded = 0;
+        return bytes;
     }
 
     /** Zeros may be the remains of lines that were discarded. Reading then continues with the first remaining line. */
@@ -105,10 +134,9 @@ final class OutputReader implements AutoCloseable {
         for (int i = 0; i < size; i++) {
             if (block[i] == 0) {
                 long head = OutputHead.of(path);
-                if (head > file.getFilePointer() - size && head <= file.length()) {
-                    file.seek(head);
-                    line.reset();
-                    position.set(stderr, head);
+                if (head > offset && head <= file.length()) {
+                    discarded += head - offset + line.size();
+                    seek(head);
                     return true;
                 }
                 return false;
@@ -117,11 +145,10 @@ final class OutputReader implements AutoCloseable {
         return false;
     }
 
-    private boolean emit(Sink sink, int lineEnd) {
+    private boolean emit(Lines lines, boolean whole) {
         byte[] bytes = line.toByteArray();
         line.reset();
-        position.set(stderr, position.of(stderr) + bytes.length + lineEnd);
-        return sink.line(new OutputLine(stderr, bytes, Instant.EPOCH, position.toString()));
+        return lines.take(bytes, offset, whole);
     }
 
     @Override

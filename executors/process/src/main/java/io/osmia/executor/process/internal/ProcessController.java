@@ -125,6 +125,7 @@ final class ProcessController implements TaskController, ExitNotice {
                 }
                 List<Path> procs =
                         host.cgroups().create(id, task.resources().limits(), task.workload().pidsLimit());
+                host.outputWatch().cover(id);
                 host.supervisor().start(id, spec, host.users().become(spec.user()), procs,
                         host.cgroups().supervisorPrefix());
             }
@@ -133,6 +134,9 @@ final class ProcessController implements TaskController, ExitNotice {
 
     /** Sets up what a started task needs from this executor, also if an earlier one has started it. May be repeated. */
     private void adopt() {
+        if (!host.isolation().covers(id)) {
+            host.outputWatch().cover(id);
+        }
         host.shutdownStop().cover(id, spec.stopSignal(), task.workload().stopGracePeriod(), host.cgroups());
         host.cgroups().restoreLimits(id, task.resources().limits(), task.workload().pidsLimit());
     }

@@ -116,6 +116,7 @@ public final class ProcessExecutor
     private final String version;
     private final ProcessParts host;
     private final OutputLimit limit;
+    private final OutputTimes times;
     private final Execs execs;
     private final HealthChecks health;
     private volatile boolean detached;
@@ -159,6 +160,7 @@ public final class ProcessExecutor
         Exits exits = new Exits(files, cgroups);
         String own = System.getProperty("user.name");
         this.limit = new OutputLimit(files, settings.logMaxBytes());
+        this.times = new OutputTimes(files);
         boolean asRoot = own.equals("root");
         this.host = new ProcessParts(
                 files,
@@ -170,7 +172,8 @@ public final class ProcessExecutor
                 new HostUsers(own, asRoot, settings.users()),
                 Isolation.of(files, mounted, cgroups, signals, hidden),
                 new IsolationSupport(settings.mode(), asRoot, cgroups),
-                new ShutdownStop(files, units));
+                new ShutdownStop(files, units),
+                new OutputWatch(files, times));
         this.execs = new Execs(host);
         this.health = new HealthChecks(files, execs);
     }
@@ -312,11 +315,6 @@ public final class ProcessExecutor
     public void read(TaskHandle handle, OutputRequest request, Sink sink)
             throws ExecutorException, InterruptedException {
         String id = handle.taskId();
-        boolean timeless = !host.isolation().covers(id);
-        if (timeless && (!request.since().equals(Instant.EPOCH) || !request.until().equals(Instant.MAX))) {
-            throw ExecutorException.permanent(
-                    "osmia/host: task " + id + ": its output has no times; ask for the last lines instead");
-        }
         try {
             if (!host.files().prepared(id)) {
                 throw ExecutorException.permanent("osmia/host: task " + id + " has no output on this node");
@@ -331,40 +329,31 @@ public final class ProcessExecutor
             throws IOException, ExecutorException, InterruptedException {
         Optional<OutputPosition> from = OutputPosition.parse(id, request.after());
         OutputPosition position = from.orElseGet(OutputPosition::new);
-        if (host.isolation().covers(id)) {
-            try (ContainerLog log = new ContainerLog(host.files().log(id), request, position, from.isPresent())) {
-                drain(id, request, last -> log.drain(sink, last));
+        try (TaskLog log = host.isolation().covers(id) ? new ContainerLog(host.files().log(id), request, position)
+                : new PlainLog(host.files(), times, id, request, position)) {
+            boolean ended = hasEnded(id);
+            if (from.isEmpty() && request.tail() >= 0) {
+                log.seekTail(request.tail(), ended);
             }
-            return;
-        }
-        int tail = from.isPresent() ? -1 : request.tail();
-        try (OutputReader out = new OutputReader(host.files().output(id, false), false, tail, position);
-                OutputReader err = new OutputReader(host.files().output(id, true), true, tail, position)) {
-            drain(id, request, last -> (!request.stdout() || out.drain(sink, last))
-                    && (!request.stderr() || err.drain(sink, last)));
+            drain(id, request, log, sink, ended);
         }
     }
 
-    /** Delivers the available output; false when the sink has returned false. */
-    @FunctionalInterface
-    private interface Drain {
-        boolean upTo(boolean last) throws IOException;
-    }
-
-    private void drain(String id, OutputRequest request, Drain drain)
+    private void drain(String id, OutputRequest request, TaskLog log, Sink sink, boolean endedBefore)
             throws IOException, ExecutorException, InterruptedException {
-        while (true) {
+        for (boolean last = endedBefore;; last = hasEnded(id)) {
             if (detached) {
                 throw ExecutorException.temporary("osmia/host: task " + id + ": the executor is being replaced");
             }
-            boolean last = !request.follow()
-                    || !host.files().prepared(id)
-                    || host.files().exit(id).isPresent();
-            if (!drain.upTo(last) || last) {
+            if (!log.drain(sink, last) || last || !request.follow()) {
                 return;
             }
             Pause.sleep(Duration.ofMillis(100));
         }
+    }
+
+    private boolean hasEnded(String id) throws IOException {
+        return !host.files().prepared(id) || host.files().exit(id).isPresent() || host.files().ended(id);
     }
 
     @Override
@@ -424,6 +413,7 @@ public final class ProcessExecutor
     public void detach() {
         detached = true;
         host.watch().close();
+        host.outputWatch().close();
         limit.close();
         execs.close();
         host.cgroups().close();

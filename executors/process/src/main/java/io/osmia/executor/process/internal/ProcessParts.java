@@ -15,7 +15,8 @@ record ProcessParts(
         HostUsers users,
         Isolation isolation,
         IsolationSupport support,
-        ShutdownStop shutdownStop) {
+        ShutdownStop shutdownStop,
+        OutputWatch outputWatch) {
 
     /** Whether newly prepared tasks are isolated. */
     boolean isolates() {

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * tasks/ID/stdout, stderr   output of the process; .head files contain the start of the remaining output
+ * tasks/ID/times            when that output was written; see OutputTimes
  * tasks/ID/work             default working directory; exists once the task is prepared
  * tasks/ID/log              output of an isolated task, also with .head
  * tasks/ID/bundle, layer    configuration of an isolated task, and its changes to the file system
@@ -89,9 +90,14 @@ record TaskFiles(Path root) {
         return folder(taskId).resolve(stderr ? "stderr" : "stdout");
     }
 
+    Path times(String taskId) {
+        return folder(taskId).resolve("times");
+    }
+
     /** The files that grow while the task runs. */
     List<Path> outputs(String taskId) {
-        return Stream.of(output(taskId, false), output(taskId, true), log(taskId)).filter(Files::exists).toList();
+        return Stream.of(output(taskId, false), output(taskId, true), times(taskId), log(taskId)).filter(Files::exists)
+                .toList();
     }
 
     /** Output of an isolated task, as conmon writes it. */

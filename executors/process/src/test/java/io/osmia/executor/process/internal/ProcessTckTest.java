@@ -34,7 +34,6 @@ class ProcessTckTest extends ExecutorTck {
         Map<Feature, String> reasons = new EnumMap<>(Map.of(
                 Feature.MOUNTS, "a plain process sees the files of its machine",
                 Feature.PORTS, "a plain process opens ports of its machine by itself",
-                Feature.OUTPUT_TIMES, "a process writes to a file, which has no times",
                 Feature.FORMER_HANDLES, "version 1 is the first",
                 Feature.BACKEND_AWAY, "its machine does not go away without it"));
         try {

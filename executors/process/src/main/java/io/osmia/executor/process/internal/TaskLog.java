@@ -1,0 +1,38 @@
+package io.osmia.executor.process.internal;
+
+import io.osmia.api.executor.TaskOutput.OutputLine;
+import io.osmia.api.executor.TaskOutput.OutputRequest;
+import io.osmia.api.executor.TaskOutput.Sink;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+
+/** The output of one task, open for reading. */
+interface TaskLog extends Closeable {
+
+    /**
+     * Continues with this number of last lines of the requested streams. The next {@link #drain} ends with them.
+     *
+     * @param ended whether no more output will follow, so that an unfinished line counts too
+     */
+    void seekTail(int count, boolean ended) throws IOException;
+
+    /**
+     * Delivers the complete lines that exist at the call, however fast the task writes more.
+     *
+     * @param last whether no more output will follow, so that an unfinished line is delivered too
+     * @return false when the sink has returned false
+     */
+    boolean drain(Sink sink, boolean last) throws IOException;
+
+    static boolean selects(OutputRequest request, Instant time) {
+        return !time.isBefore(request.since()) && !time.isAfter(request.until());
+    }
+
+    /** The line that stands for output which {@link OutputLimit} has freed before the reader got to it. */
+    static OutputLine discarded(long bytes, Instant time, OutputPosition position) {
+        String text = "osmia: " + bytes + " bytes are missing here: the task writes faster than its log is read";
+        return new OutputLine(true, text.getBytes(StandardCharsets.UTF_8), time, position.toString());
+    }
+}
