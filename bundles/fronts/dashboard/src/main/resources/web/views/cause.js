@@ -41,7 +41,7 @@ export function ProblemCause({ problem: { id, taskId, reason, failure }, stack }
   return html`
     <${Section} title="Why it fails">
       <div class="columns">
-        ${data ? html`<${Failures} task=${data.task} restarts=${failure.restarts} />` : html`<${NoOutput} error=${error} failure=${failure} />`}
+        ${data ? html`<${Failures} task=${data.task} first=${failure.firstTaskId} restarts=${failure.restarts} />` : html`<${NoOutput} error=${error} failure=${failure} />`}
         ${failure.revision && html`<${LastChange} serviceId=${id} by="number" value=${failure.revision.number}>${source}<//>`}
       </div>
     <//>`;
@@ -69,10 +69,9 @@ const Outcome = ({ exitCode, restarts }) => html`
   ${typeof exitCode === 'number' && html`<${State} tone="bad">exit code ${exitCode}<//>`}
   ${restarts > 0 && html`<strong>${counted(restarts, 'restart')}</strong>`}`;
 
-/** The failure that began the task's crash loop, and the task's own. @param {{task: Wire.Task, restarts?: number}} props */
-function Failures({ task, restarts }) {
-  const first = firstFailure(task);
-  return html`${first && html`<${First} taskId=${first} />`}<${Output} task=${task} restarts=${restarts} />`;
+/** The failure that began the task's crash loop, and the task's own. @param {{task: Wire.Task, first?: string, restarts?: number}} props */
+function Failures({ task, first = firstFailure(task), restarts }) {
+  return html`${first && first !== task.id && html`<${First} taskId=${first} />`}<${Output} task=${task} restarts=${restarts} />`;
 }
 
 /** @param {{taskId: string}} props */

@@ -7,8 +7,13 @@ import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The link from the tasks of a crash loop to the failure that began it (rule 3.7.2). Later tasks often fail of its consequences. */
 public final class FirstFailure {
@@ -32,8 +37,28 @@ public final class FirstFailure {
         return idIn(task).flatMap(id -> slot.stream().filter(other -> other.getId().equals(id)).findFirst());
     }
 
-    /** The replacement with the link that follows from the end of the old task. A new spec ends the loop, but a restart does not. */
-    public static Task linked(Task replacement, Task old, Instant now) {
+    /**
+     * The failure that began the crash loops of all slots, of which this failed task is part. It may be the task itself. A slot that
+     * had long been running again by the start of the task's loop does not count.
+     */
+    public static Task ofService(Task failed, List<Task> tasks) {
+        Task own = of(failed, tasks).orElse(failed);
+        Instant oldest = TaskFacts.reported(own).minus(STABLE);
+        Set<String> firsts = tasks.stream()
+                .filter(task -> task.getSpec().equals(failed.getSpec())
+                        && Times.of(task.getMeta().getCreatedAt()).isAfter(oldest))
+                .flatMap(task -> idIn(task).stream()).collect(Collectors.toSet());
+        return Collections.min(
+                Stream.concat(Stream.of(own), tasks.stream().filter(task -> firsts.contains(task.getId()))).toList(),
+                Comparator.comparing(TaskFacts::reported).thenComparing(Task::getId));
+    }
+
+    /**
+     * The replacement with the link that follows from the end of the old task. A new spec ends the loop, but a restart does not.
+     *
+     * @param hasFailed whether the old task has ended against the intention of its service
+     */
+    public static Task linked(Task replacement, Task old, boolean hasFailed, Instant now) {
         TaskSpec restarted = old.getSpec().toBuilder().setForceUpdate(replacement.getSpec().getForceUpdate()).build();
         if (!replacement.getSpec().equals(restarted)) {
             return replacement;
@@ -43,7 +68,6 @@ public final class FirstFailure {
         Duration run = Duration.between(Times.of(old.getMeta().getCreatedAt()), end)
                 .minus(Times.of(old.getSpec().getRestart().getDelay()));
         Optional<String> first = idIn(old).filter(_ -> run.compareTo(STABLE) < 0);
-        boolean hasFailed = old.getStatus().getState() == TaskState.FAILED && StopCause.OWN_END.explains(old);
         if (first.isEmpty() && !hasFailed) {
             return replacement;
         }

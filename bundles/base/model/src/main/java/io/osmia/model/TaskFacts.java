@@ -1,9 +1,13 @@
 package io.osmia.model;
 
 import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
+import io.osmia.wire.swarmkit.TaskStatus;
+import java.time.Instant;
 import java.util.Comparator;
 
 /** Facts about a task that managers and clients have to read in the same way. */
@@ -60,5 +64,24 @@ public final class TaskFacts {
     /** Whether the task runs and is meant to. */
     public static boolean isRunning(Task task) {
         return isWanted(task) && task.getStatus().getState() == TaskState.RUNNING;
+    }
+
+    /** A restart delay of a minute or more shows that the task is meant to end and to be repeated. */
+    public static boolean isRepeated(TaskSpec spec) {
+        return spec.getRestart().getDelay().getSeconds() >= 60;
+    }
+
+    /** Whether a task that is meant to keep running has exited with 0. */
+    public static boolean hasEndedEarly(Task task) {
+        RestartPolicy restart = task.getSpec().getRestart();
+        return task.getStatus().getState() == TaskState.COMPLETE && !task.hasJobIteration()
+                && (!task.getSpec().hasRestart() || restart.getCondition() == RestartPolicy.RestartCondition.ANY)
+                && !isRepeated(task.getSpec());
+    }
+
+    /** The time of the last status, by the clock of the leader, if it has recorded that. */
+    public static Instant reported(Task task) {
+        TaskStatus status = task.getStatus();
+        return Times.of(status.hasAppliedAt() ? status.getAppliedAt() : status.getTimestamp());
     }
 }

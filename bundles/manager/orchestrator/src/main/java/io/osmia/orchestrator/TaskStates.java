@@ -3,6 +3,7 @@ package io.osmia.orchestrator;
 import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
+import io.osmia.model.TaskFacts;
 import io.osmia.model.VolumeWait;
 import io.osmia.settings.ConditionRules;
 import io.osmia.settings.OneShots;
@@ -23,7 +24,7 @@ public final class TaskStates {
 
     /** Orders tasks by their last report; the manager's time takes precedence over the agent's (rule 2.7). */
     public static final Comparator<Task> BY_TIME =
-            Comparator.comparing(TaskStates::reported).thenComparing(Task::getId);
+            Comparator.comparing(TaskFacts::reported).thenComparing(Task::getId);
 
     /** Orders tasks by creation, the newest last. */
     public static final Comparator<Task> BY_CREATION =
@@ -102,13 +103,6 @@ public final class TaskStates {
 
     public static Instant created(Task task) {
         return Times.of(task.getMeta().getCreatedAt());
-    }
-
-    public static Instant reported(Task task) {
-        return Times.of(
-                task.getStatus().hasAppliedAt()
-                        ? task.getStatus().getAppliedAt()
-                        : task.getStatus().getTimestamp());
     }
 
     /** Whether the task is assigned to a node that must not run it (rule 3.1.6). */

@@ -154,6 +154,6 @@ record RouteTrials(DeploymentParts parts, View view) {
                         .noneMatch(task -> TaskConditions.of(view, task).isUp() || OneShots.hasSucceeded(task));
         return isDown
                 || tasks.stream()
-                        .anyMatch(task -> TaskStates.failsUpdate(task) && TaskStates.reported(task).isAfter(recently));
+                        .anyMatch(task -> TaskStates.failsUpdate(task) && TaskFacts.reported(task).isAfter(recently));
     }
 }

@@ -1,7 +1,7 @@
 package io.osmia.deployments.internal;
 
 import io.osmia.availability.TaskConditions;
-import io.osmia.orchestrator.TaskStates;
+import io.osmia.model.TaskFacts;
 import io.osmia.settings.Schedule;
 import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.ServiceWrites;
@@ -35,7 +35,7 @@ record WorkingJobs(List<String> names, Set<String> withDependencies) {
                 .orElse(Instant.MIN);
         return view.find(Table.TASKS, By.service(job.getId())).stream()
                 .anyMatch(task -> hasBegun(TaskConditions.of(view, task))
-                        && TaskStates.reported(task).isAfter(overdue));
+                        && TaskFacts.reported(task).isAfter(overdue));
     }
 
     /** A job with the health check of a server's image stays STARTING while it works. */

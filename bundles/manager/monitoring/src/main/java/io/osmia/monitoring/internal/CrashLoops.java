@@ -1,5 +1,6 @@
 package io.osmia.monitoring.internal;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.wire.Interruptions;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
@@ -41,7 +42,7 @@ record CrashLoops(int fast, int slow, @Nullable Task latest) {
     static CrashLoops of(Service service, TaskIndex.OfService tasks, Instant now) {
         Instant oldest = now.minus(SLOW.window().multipliedBy(3));
         Collection<List<Task>> slots = failures(service, tasks)
-                .filter(task -> TaskIndex.end(task).isAfter(oldest) && task.getDesiredState() != TaskState.REMOVE)
+                .filter(task -> TaskFacts.reported(task).isAfter(oldest) && task.getDesiredState() != TaskState.REMOVE)
                 .filter(task -> task.getSpecVersion().equals(service.getSpecVersion())
                         || task.getSpec().equals(service.getSpec().getTask()))
                 .collect(Collectors.groupingBy(task -> TaskIndex.slot(service, task))).values();
@@ -53,13 +54,13 @@ record CrashLoops(int fast, int slow, @Nullable Task latest) {
         for (List<Task> slot : slots) {
             // Machines that reboot in turn may all end the same slot, so only the ends with one of them count.
             String node = Collections.max(slot, TaskIndex.BY_END).getNodeId();
-            if (FAST.lasts(slot.stream().filter(task -> !Interruptions.is(task.getStatus())).map(TaskIndex::end),
+            if (FAST.lasts(slot.stream().filter(task -> !Interruptions.is(task.getStatus())).map(TaskFacts::reported),
                     now)) {
                 fast++;
                 ends.addAll(slot);
             } else if (SLOW.lasts(slot.stream().filter(task -> server || TaskIndex.hasFailed(task))
                     .filter(task -> !Interruptions.is(task.getStatus()) || task.getNodeId().equals(node))
-                    .map(TaskIndex::end), now)) {
+                    .map(TaskFacts::reported), now)) {
                 slow++;
                 ends.addAll(slot);
             }

@@ -1,5 +1,6 @@
 package io.osmia.monitoring.internal;
 
+import io.osmia.model.TaskFacts;
 import io.osmia.store.Change;
 import io.osmia.store.Commit;
 import io.osmia.store.Table;
@@ -25,7 +26,7 @@ final class ProblemLog {
         for (Change<?> change : commit.changes()) {
             if (change.object() instanceof Task task && change.former() instanceof Task former
                     && former.getStatus().getState() != task.getStatus().getState() && !task.getServiceId().isEmpty()
-                    && (TaskIndex.hasFailed(task) || TaskIndex.hasEndedEarly(task))) {
+                    && (TaskIndex.hasFailed(task) || TaskFacts.hasEndedEarly(task))) {
                 View view = commit.after();
                 quota.take(task.getServiceId(), now).ifPresent(note -> LOG.warn("task {} ({}){} {}{}",
                         Texts.name(task, view), task.getId(), place(task, view), Texts.end(task), note));

@@ -107,7 +107,7 @@ final class ServiceProblems {
 
     /** False for a job, without replicas, and for a task that is meant to end and to be repeated. */
     boolean shouldRunNow() {
-        boolean rests = TaskIndex.isRepeated(service.getSpec().getTask()) && !Census.isServer(service.getSpec());
+        boolean rests = TaskFacts.isRepeated(service.getSpec().getTask()) && !Census.isServer(service.getSpec());
         return census.wanted() > 0 && !ConvergenceRules.isJob(service) && !rests;
     }
 
@@ -304,7 +304,7 @@ final class ServiceProblems {
                     "The old task keeps running, because its replacement fails; " + failure(task)), task);
         }
         if (looping == 0 && loops.latest() instanceof Task task && census.abandoned() == null
-                && !Ticker.hasPassed(RESTART, TaskIndex.end(task), facts.now())) {
+                && !Ticker.hasPassed(RESTART, TaskFacts.reported(task), facts.now())) {
             return slowLoop();
         }
         // A failure before the last change of the spec does not explain why tasks are missing now, unless it still holds its slot.
@@ -362,7 +362,7 @@ final class ServiceProblems {
         }
         // An update and repeated tasks may lack one task after the other for hours.
         boolean isRepeated =
-                TaskIndex.isRepeated(service.getSpec().getTask()) || Census.isRepeatedWorker(service.getSpec());
+                TaskFacts.isRepeated(service.getSpec().getTask()) || Census.isRepeatedWorker(service.getSpec());
         boolean lasting = (isUpdating() || isRepeated)
                 ? isLongAgo(tasks.lastChange(service), updatePauses())
                 : isLongAgo(shortSince, restartDelay());

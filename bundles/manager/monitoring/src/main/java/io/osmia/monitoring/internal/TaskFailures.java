@@ -1,5 +1,6 @@
 package io.osmia.monitoring.internal;
 
+import io.osmia.model.FirstFailure;
 import io.osmia.model.Restarts;
 import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.SpecHistory;
@@ -26,7 +27,9 @@ final class TaskFailures {
                 .setTaskName(Texts.name(task, view))
                 .setExited(exitCode != 0 || task.getStatus().getState() == TaskState.COMPLETE)
                 .setExitCode(exitCode)
-                .setRestarts(restarts(view, service, task));
+                .setRestarts(restarts(view, service, task))
+                .setFirstTaskId(
+                        FirstFailure.ofService(task, view.find(Table.TASKS, By.service(service.getId()))).getId());
         SpecHistory.introducing(view, service, task.getSpec()).filter(ServiceRevision::hasTime).ifPresent(revision -> {
             failure.getRevisionBuilder().setNumber(revision.getNumber()).setTime(revision.getTime())
                     .setAuthor(revision.getAuthor());

@@ -11,12 +11,9 @@ import io.osmia.wire.Unobserved;
 import io.osmia.wire.osmia.TaskCounts;
 import io.osmia.wire.swarmkit.Meta;
 import io.osmia.wire.swarmkit.Resources;
-import io.osmia.wire.swarmkit.RestartPolicy;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
-import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,7 +32,7 @@ import java.util.stream.Stream;
 /** What the tasks add up to, for the cluster, each node and each service. It is kept current task by task. Not thread-safe. */
 final class TaskIndex {
 
-    static final Comparator<Task> BY_END = Comparator.comparing(TaskIndex::end).thenComparing(Task::getId);
+    static final Comparator<Task> BY_END = Comparator.comparing(TaskFacts::reported).thenComparing(Task::getId);
 
     record ServiceName(String id, String name) {}
 
@@ -82,7 +79,8 @@ final class TaskIndex {
                 case WAITING, STARTING -> groupBeforeStart(task);
                 case UNREADY -> Optional.of(unready);
                 case STOPPING -> Optional.of(stopping);
-                case ENDED -> hasFailed(task) || hasEndedEarly(task) ? Optional.of(failures) : Optional.empty();
+                case ENDED ->
+                    hasFailed(task) || TaskFacts.hasEndedEarly(task) ? Optional.of(failures) : Optional.empty();
                 case READY, STANDBY, UNCONFIRMED, KEPT, KEPT_IDLE, LOST, EVICTED, WITHDRAWN -> Optional.empty();
             };
         }
@@ -150,7 +148,7 @@ final class TaskIndex {
 
     /** Remembers a removed task if it may be part of a crash loop. */
     void keepReaped(Task task) {
-        if ((hasFailed(task) || hasEndedEarly(task)) && task.getDesiredState() != TaskState.REMOVE
+        if ((hasFailed(task) || TaskFacts.hasEndedEarly(task)) && task.getDesiredState() != TaskState.REMOVE
                 && !task.hasJobIteration()) {
             service(task.getServiceId()).reaped.merge(
                     task.getSlot() == 0 ? task.getNodeId() : Long.toString(task.getSlot()),
@@ -186,26 +184,8 @@ final class TaskIndex {
         return task.getStatus().getState() == TaskState.FAILED || task.getStatus().getState() == TaskState.REJECTED;
     }
 
-    /** By the clock of the leader, if it has recorded that. */
-    static Instant end(Task task) {
-        TaskStatus status = task.getStatus();
-        return Times.of(status.hasAppliedAt() ? status.getAppliedAt() : status.getTimestamp());
-    }
-
     static String slot(Service service, Task task) {
         return ConvergenceRules.needsNodes(service) ? task.getNodeId() : Long.toString(task.getSlot());
-    }
-
-    /** A restart delay of a minute or more shows that the task is meant to end and to be repeated. */
-    static boolean isRepeated(TaskSpec spec) {
-        return spec.getRestart().getDelay().getSeconds() >= 60;
-    }
-
-    static boolean hasEndedEarly(Task task) {
-        RestartPolicy restart = task.getSpec().getRestart();
-        return task.getStatus().getState() == TaskState.COMPLETE && !task.hasJobIteration()
-                && (!task.getSpec().hasRestart() || restart.getCondition() == RestartPolicy.RestartCondition.ANY)
-                && !isRepeated(task.getSpec());
     }
 
     /** Returns whether this is a change. */

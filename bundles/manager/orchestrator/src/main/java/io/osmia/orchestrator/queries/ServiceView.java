@@ -65,7 +65,7 @@ public record ServiceView(View view, Service service, PlacementRules placement) 
 
     /** Whether a task with the newest spec has ended by itself after this time. Only a server crashes with the exit code 0. */
     public boolean hasCrashed(Task task, Instant since) {
-        return TaskStates.failsUpdate(task) && TaskStates.reported(task).isAfter(since) && isUpToDate(task)
+        return TaskStates.failsUpdate(task) && TaskFacts.reported(task).isAfter(since) && isUpToDate(task)
                 && (task.getStatus().getState() != TaskState.COMPLETE || OneShots.isServer(task));
     }
 

@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.reaper;
 
 import io.osmia.model.ContainerTasks;
 import io.osmia.model.FirstFailure;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.SlotKey;
@@ -87,7 +88,7 @@ final class ReaperRules {
                 .minus(FIRST_FAILURE_KEPT);
         return tasks.stream().filter(task -> FirstFailure.idIn(task).isPresent()).max(TaskStates.BY_CREATION)
                 .flatMap(last -> FirstFailure.of(last, tasks))
-                .filter(first -> TaskStates.reported(first).isAfter(oldest));
+                .filter(first -> TaskFacts.reported(first).isAfter(oldest));
     }
 
     /** The newest task of the slot in each set of a staged update. Without it, a slot that gave up would start again. */

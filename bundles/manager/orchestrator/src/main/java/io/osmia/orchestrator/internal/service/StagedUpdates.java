@@ -3,6 +3,7 @@ package io.osmia.orchestrator.internal.service;
 import com.google.protobuf.Timestamp;
 import io.osmia.availability.TaskConditions;
 import io.osmia.model.StopCause;
+import io.osmia.model.TaskFacts;
 import io.osmia.model.TaskRole;
 import io.osmia.orchestrator.Staging;
 import io.osmia.orchestrator.TaskStates;
@@ -239,7 +240,7 @@ final class StagedUpdates {
     private static Optional<Edit> failure(Service service, TaskSet set, TaskDiff diff, Timestamp since) {
         UpdateRules rules = UpdateRules.of(service);
         List<Task> failed = set.view().find(Table.TASKS, By.service(service.getId())).stream()
-                .filter(task -> TaskStates.failsUpdate(task) && TaskStates.reported(task).isAfter(Times.of(since)))
+                .filter(task -> TaskStates.failsUpdate(task) && TaskFacts.reported(task).isAfter(Times.of(since)))
                 .filter(task -> !TaskStates.desires(task, TaskState.REMOVE))
                 .toList();
         long slots = failed.stream().map(SlotKey::of).distinct().count();

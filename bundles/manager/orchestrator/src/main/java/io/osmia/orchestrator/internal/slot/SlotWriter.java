@@ -3,7 +3,9 @@ package io.osmia.orchestrator.internal.slot;
 import io.osmia.availability.StopGate;
 import io.osmia.model.FirstFailure;
 import io.osmia.model.Restarts;
+import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.slot.SlotPlan.Action;
 import io.osmia.orchestrator.internal.slot.SlotPlan.Create;
@@ -15,6 +17,7 @@ import io.osmia.orchestrator.internal.slot.SlotPlan.Stop;
 import io.osmia.orchestrator.internal.task.Origins;
 import io.osmia.orchestrator.internal.task.TaskEdits;
 import io.osmia.orchestrator.internal.task.TaskFactory;
+import io.osmia.settings.OneShots;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.loop.Edit;
@@ -60,7 +63,14 @@ public record SlotWriter(TaskFactory tasks, PlannedStops stops) {
                 && task.getSpec().equals(former.getSpec())) {
             task = Restarts.with(task, Restarts.of(former) + (TaskStates.spendsAttempt(former) ? 1 : 0));
         }
-        return origin.getCause() == Cause.EVICTION ? task : FirstFailure.linked(task, former, facts.now());
+        return origin.getCause() == Cause.EVICTION ? task
+                : FirstFailure.linked(task, former, hasFailed(former), facts.now());
+    }
+
+    /** A rejection counts, and so does exit code 0 of a task that is meant to keep running. */
+    private static boolean hasFailed(Task task) {
+        return StopCause.OWN_END.explains(task) && !OneShots.hasSucceeded(task)
+                && (task.getStatus().getState() != TaskState.COMPLETE || TaskFacts.hasEndedEarly(task));
     }
 
     private static void apply(Tx tx, SlotPlan plan, Optional<Task> created) {

@@ -2,6 +2,7 @@ package io.osmia.orchestrator.internal.start;
 
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.Rejections;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.settings.NodeLossPolicy;
 import io.osmia.store.By;
@@ -69,7 +70,7 @@ public final class LostNodes {
         if (policy.replacesAtOnce()) {
             return Optional.empty();
         }
-        Instant lost = Rejections.isOnNode(task) ? since(node, now) : TaskStates.reported(task); // the start of a plan lists no nodes
+        Instant lost = Rejections.isOnNode(task) ? since(node, now) : TaskFacts.reported(task); // the start of a plan lists no nodes
         String reason = "it is not replaced yet, because of the label osmia.on-node-lost";
         return policy.equals(NodeLossPolicy.KEEP) ? Optional.of(Hold.unlimited(reason, false))
                 : Hold.limited(reason, task, lost, policy.patience(), now);

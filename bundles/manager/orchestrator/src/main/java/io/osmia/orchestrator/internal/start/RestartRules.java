@@ -3,6 +3,7 @@ package io.osmia.orchestrator.internal.start;
 import com.google.protobuf.Timestamp;
 import io.osmia.model.ServiceDefaults;
 import io.osmia.model.StopCause;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.task.Jobs;
 import io.osmia.orchestrator.internal.task.Origins;
@@ -66,7 +67,7 @@ public final class RestartRules {
     }
 
     private static List<Timestamp> inWindow(TaskOriginOrBuilder origin, Task ended) {
-        Instant end = TaskStates.reported(ended);
+        Instant end = TaskFacts.reported(ended);
         Instant start = end.minus(Times.of(ended.getSpec().getRestart().getWindow()));
         return origin.getAttemptTimesList().stream()
                 .filter(time -> Times.of(time).isAfter(start) && Times.of(time).isBefore(end)).toList();
@@ -84,7 +85,7 @@ public final class RestartRules {
             List<Timestamp> recent = inWindow(next, old);
             next.setAttempts(next.getAttempts() + 1).clearAttemptTimes();
             if (!Times.of(policy.getWindow()).isZero()) {
-                next.addAllAttemptTimes(recent).addAttemptTimes(Times.of(TaskStates.reported(old)));
+                next.addAllAttemptTimes(recent).addAttemptTimes(Times.of(TaskFacts.reported(old)));
             }
         }
         return next;
@@ -100,7 +101,7 @@ public final class RestartRules {
             slot.stream().filter(other -> TaskStates.BY_CREATION.compare(other, task) < 0)
                     .sorted(TaskStates.BY_CREATION.reversed()).takeWhile(other -> version(other).equals(version(task)))
                     .filter(TaskStates::spendsAttempt)
-                    .forEach(other -> counted.addAttemptTimes(Times.of(TaskStates.reported(other))));
+                    .forEach(other -> counted.addAttemptTimes(Times.of(TaskFacts.reported(other))));
         }
         return counted.setAttempts(counted.getAttemptTimesCount());
     }

@@ -1,6 +1,7 @@
 package io.osmia.orchestrator.internal.update;
 
 import io.osmia.model.Restarts;
+import io.osmia.model.TaskFacts;
 import io.osmia.orchestrator.TaskStates;
 import io.osmia.orchestrator.internal.slot.RolloutRecords;
 import io.osmia.orchestrator.internal.slot.SlotFacts;
@@ -98,7 +99,7 @@ final class RolloutEdits {
         SlotProgress.Builder progress = SlotProgress.newBuilder().setRolloutId(id);
         boolean isNew;
         if (ConditionRules.reported(task).isUp()) {
-            progress.setSince(Times.of(TaskStates.reported(task)));
+            progress.setSince(Times.of(TaskFacts.reported(task)));
             isNew = Rollouts.isUnderWay(service) && TaskStates.created(task).isAfter(Times.of(status.getStartedAt()));
         } else { // the restarts of a new version push the outdated task out of the slot's history
             isNew = facts.tasks().stream().anyMatch(facts::isOutdated)
