@@ -10,18 +10,16 @@ import io.osmia.wire.RefusalCode;
 import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
-import io.osmia.wire.swarmkit.ListNodesRequest;
 import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.LogSelector;
 import io.osmia.wire.swarmkit.LogSubscriptionOptions;
 import io.osmia.wire.swarmkit.LogsGrpc;
-import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.SubscribeLogsMessage;
 import io.osmia.wire.swarmkit.SubscribeLogsRequest;
 import io.osmia.wire.swarmkit.Task;
-import io.osmia.wire.swarmkit.TaskState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 
@@ -46,9 +44,11 @@ final class ClusterLogs {
     private final LogQuery query;
     private final LogsGrpc.LogsBlockingStub broker;
     private final ReadLogsRequest request;
-    private final Instant since;
+    /** Moves to the present when a stream of only new lines has begun, so that the next one continues from there. */
+    private Instant since;
     private final SeenLines seen = new SeenLines();
     private boolean heard;
+    private boolean begunOnce;
 
     ClusterLogs(OsmiaClient client, LogQuery query) {
         this.client = client;
@@ -103,6 +103,10 @@ final class ClusterLogs {
         // Rule 9.1.10: -1 is for new lines only.
         if (seen.hasTimeless()) {
             options.setTail(-1);
+        } else if (request.getOnlyNew()) {
+            options.setTail(begunOnce ? 0 : -1);
+            since = begunOnce ? since : Collections.max(List.of(since, client.now()));
+            begunOnce = true;
         } else if (!heard && request.getTail() > 0) {
             options.setTail(-1L - request.getTail());
         }
@@ -118,7 +122,7 @@ final class ClusterLogs {
     private boolean take(LogMessage message) {
         heard = true;
         if (MissingOutput.is(message)) {
-            query.listener().gap(gap(text(message).toStringUtf8()));
+            query.listener().gap(gap(text(message).toStringUtf8(), message.getContext().getNodeId()));
             return true;
         }
         LogLine.Builder copy = LogLine.newBuilder()
@@ -133,7 +137,10 @@ final class ClusterLogs {
         return !seen.isNew(line) || query.deliver(line);
     }
 
-    private LogGap gap(String text) {
+    private LogGap gap(String text, String nodeId) {
+        if (text.equals(MissingOutput.unavailable(nodeId))) {
+            return new LogGap.NodeDown(nodeId);
+        }
         if (KnownTexts.lacksTimes(text)) {
             return new LogGap.NoTimestamps();
         }
@@ -158,7 +165,6 @@ final class ClusterLogs {
             while (client.now().isBefore(quiet.plus(OVER))) {
                 if (!client.now().isBefore(nextLook)) {
                     List<Task> tasks = query.tasks();
-                    reportDownNodes(tasks);
                     nextLook = client.now().plus(BETWEEN_LOOKS);
                     quiet = tasks.stream().anyMatch(TaskFacts::isAlive) ? client.now() : quiet;
                 }
@@ -197,23 +203,5 @@ final class ClusterLogs {
             query.listener().gap(new LogGap.Reconnected());
         }
         return LogFeed.begin(broker, subscription(true));
-    }
-
-    private void reportDownNodes(List<Task> tasks) {
-        List<String> nodes = tasks.stream()
-                .filter(task -> task.getStatus().getState().getNumber() >= TaskState.STARTING_VALUE)
-                .map(Task::getNodeId)
-                .filter(id -> !id.isEmpty())
-                .distinct()
-                .toList();
-        if (nodes.isEmpty()) {
-            return;
-        }
-        ListNodesRequest known = ListNodesRequest.newBuilder()
-                .setFilters(ListNodesRequest.Filters.newBuilder().addAllIdPrefixes(nodes))
-                .build();
-        client.retry(() -> client.control().listNodes(known)).getNodesList().stream()
-                .filter(node -> node.getStatus().getState() == NodeStatus.State.DOWN)
-                .forEach(node -> query.listener().gap(new LogGap.NodeDown(node.getId())));
     }
 }

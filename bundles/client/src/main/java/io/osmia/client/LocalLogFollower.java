@@ -49,17 +49,17 @@ final class LocalLogFollower implements AutoCloseable {
     }
 
     /** Returns when all tasks have ended without successors, or when the sink returns false. */
-    void follow(Supplier<List<Task>> source, int tail, Predicate<LogLine> sink) {
+    void follow(Supplier<List<Task>> source, ReadLogsRequest request, Predicate<LogLine> sink) {
         Instant lastAlive = client.now();
         Instant nextLook = client.now();
-        int lines = tail;
+        ReadLogsRequest lines = request;
         while (true) {
             if (!client.now().isBefore(nextLook)) {
                 List<Task> tasks = source.get();
                 for (Task task : tasks) {
                     begin(task, lines);
                 }
-                lines = 0; // the tail only limits the first tasks; later ones are read from their start
+                lines = request.toBuilder().clearTail().clearOnlyNew().build(); // the tail only limits the first tasks; later ones are read from their start
                 nextLook = client.now().plus(BETWEEN_LOOKS);
                 if (open > 0 || tasks.stream().anyMatch(TaskFacts::isAlive)) {
                     lastAlive = client.now();
@@ -82,11 +82,11 @@ final class LocalLogFollower implements AutoCloseable {
     }
 
     /** Starts to read the task's output, once the task has started. */
-    private void begin(Task task, int tail) {
+    private void begin(Task task, ReadLogsRequest lines) {
         if (task.getStatus().getState().getNumber() >= TaskState.STARTING_VALUE && begun.add(task.getId())) {
             open++;
             ReadLogsRequest request =
-                    ReadLogsRequest.newBuilder().addTaskIds(task.getId()).setFollow(true).setTail(tail).build();
+                    lines.toBuilder().clearServiceIds().clearTaskIds().addTaskIds(task.getId()).build();
             Thread.ofVirtual().name("logs-" + task.getId()).start(calls.wrap(() -> read(request)));
         }
     }

@@ -53,7 +53,7 @@ final class LocalLogs {
                         report(ranElsewhere(tasks, node).stream().filter(task -> reported.add(task.getId())).toList());
                         return tasks.stream().filter(task -> !reported.contains(task.getId())).toList();
                     },
-                    query.request().getTail(),
+                    query.request(),
                     query::deliver);
         }
     }

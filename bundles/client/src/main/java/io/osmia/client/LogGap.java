@@ -11,7 +11,7 @@ public sealed interface LogGap {
 
     record NodeDown(String nodeId) implements LogGap {}
 
-    /** Lines since a time were requested from plain processes, whose lines have no timestamps. */
+    /** Lines since a time were requested from an executor that records no times. */
     record NoTimestamps() implements LogGap {}
 
     /** The stream was opened again, and lines without timestamps cannot be resumed where it broke. */

@@ -22,7 +22,7 @@ final class SeenLines {
         before = Map.copyOf(latest);
     }
 
-    /** Whether a line had no timestamp, as the lines of plain processes; such output cannot be resumed. */
+    /** Whether a line had no timestamp; such output cannot be resumed. */
     boolean hasTimeless() {
         return timeless;
     }

@@ -112,7 +112,7 @@ public final class ServiceHandle {
         return switch (gap) {
             case LogGap.Reported(String reason) -> reason;
             case LogGap.NodeDown(String node) -> "node " + node + " is not available";
-            case LogGap.NoTimestamps _ -> "plain processes print without times";
+            case LogGap.NoTimestamps _ -> "the executor records no timestamps";
             case LogGap.Reconnected _ -> "lines were printed while the leader changed or the connection was replaced";
             case LogGap.OnOtherNodes other -> other.tasks().size() + " tasks ran on other nodes";
         };

@@ -1,16 +1,14 @@
 // Reads the output of tasks.
-import { call, collect, toBytes, watch } from '../api.js';
+import { call, open, toBytes, watch } from '../api.js';
 import { useEffect, useRef, useState } from '../lib/preact.js';
 import { firstFailure, taskName } from './overview.js';
-import { byTime } from './sorting.js';
 import { visible } from './text.js';
 
 /** @typedef {{serviceIds?: string[], taskIds?: string[]}} Selector */
 /** @typedef {{number: number, taskId: string, serviceId: string, time?: string, stderr: boolean, text: string}} Line */
 /** @typedef {{from: string, until: string}} Range local times, or empty */
-/** @typedef {{name: string, specVersion: number, firstFailure?: string, ended?: number}} Origin */
+/** @typedef {{name: string, specVersion: number, firstFailure?: string}} Origin */
 
-const DOWNLOADED_LINES = 100_000;
 const KEPT_LINES = 2000;
 const LINE_LENGTH = 2000;
 const DRAW_MILLIS = 100;
@@ -24,31 +22,66 @@ export const last = (lines) => -lines - 1;
 /** @param {Range} range */
 const since = ({ from }) => (Date.parse(from) ? new Date(from).toISOString() : undefined);
 
-/** The API has no end of a range. @param {Wire.LogMessage[]} messages @param {Range} range */
-const within = (messages, { until }) =>
-  messages.filter(({ timestamp }) => !(Date.parse(timestamp) > Date.parse(until)));
+/** Whether the message is no output, but says which output is missing. @param {Wire.LogMessage} message */
+const isGap = ({ attrs }) => attrs.some(({ key }) => key === 'osmia.missing');
 
-/** Saves the lines as a file, whole and as the tasks wrote them. @param {Selector} selector @param {number} tasks @param {Range} range */
-export async function download(selector, tasks, range) {
-  const options = {
-    since: since(range),
-    tail: range.until ? 0 : last(Math.ceil(DOWNLOADED_LINES / Math.max(1, tasks))),
-  };
-  const messages = (await collect('Logs/SubscribeLogs', { selector, options })).flatMap((part) =>
-    within(part.messages, range),
-  );
-  const names = new Map();
-  for (const taskId of new Set(messages.map(({ context }) => context.taskId)))
-    names.set(taskId, (await origin(taskId)).name);
-  const lines = byTime(
-    messages.map(({ context, timestamp, data }) => ({ taskId: context.taskId, time: timestamp, data })),
-  );
-  const file = new Blob(
-    lines.flatMap(({ taskId, time, data }) => [`${time ?? '-'} ${names.get(taskId)} `, toBytes(data)]),
-  );
+/** The lines of tasks among the messages. The API has no end of a range. @param {Wire.LogMessage[]} messages @param {Range} range */
+export const within = (messages, { until }) =>
+  messages.filter((message) => !isGap(message) && !(Date.parse(message.timestamp) > Date.parse(until)));
+
+/** @param {Wire.LogMessage[]} messages */
+export const gapsIn = (messages) => messages.filter(isGap).map(({ data }) => decoder.decode(toBytes(data)).trim());
+
+/** The manager's reasons as one notice, with the names of nodes. @param {Set<string>} gaps */
+async function incomplete(gaps) {
+  let text = [...gaps].map((gap) => gap.replace(/^warning: .*reasons: /, '')).join('; ');
+  for (const nodeId of new Set(text.match(/(?<=node )[a-z0-9]{25}/g))) {
+    const node = await call('Control/GetNode', { nodeId }).catch(() => null);
+    text = text.replaceAll(nodeId, () => node?.node.description?.hostname ?? nodeId);
+  }
+  return text && `Some output is missing: ${text}`;
+}
+
+/**
+ * Saves all lines of the range as a file, as the tasks wrote them. If some are missing, its last line says so.
+ * @param {Selector} selector @param {Range} range
+ * @returns {Promise<string>} that notice, or nothing
+ */
+export async function download(selector, range) {
+  /** @type {Map<string, Promise<Origin>>} */
+  const origins = new Map();
+  /** @type {Promise<Blob>[]} */
+  const parts = [];
+  /** @type {Set<string>} */
+  const gaps = new Set();
+  /** @param {Wire.LogMessage[]} lines */
+  async function toBlob(lines) {
+    const texts = [];
+    for (const { context, timestamp, data } of lines) {
+      if (!origins.has(context.taskId)) origins.set(context.taskId, origin(context.taskId));
+      texts.push(`${timestamp ?? '-'} ${(await origins.get(context.taskId))?.name} `, toBytes(data));
+    }
+    return new Blob(texts);
+  }
+  /** @type {Error | null} */
+  const error = await new Promise((onEnd) => {
+    const logs = open('Logs/SubscribeLogs', {
+      onMessage({ messages }) {
+        for (const gap of gapsIn(messages)) gaps.add(gap);
+        parts.push(toBlob(within(messages, range)));
+      },
+      onEnd,
+    });
+    logs.send({ selector, options: { since: since(range) } });
+    logs.end();
+  });
+  if (error) gaps.add(error.message);
+  const notice = await incomplete(gaps);
+  const file = new Blob([...(await Promise.all(parts)), notice && `${notice}\n`]);
   const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(file), download: 'output.log' });
   link.click();
   URL.revokeObjectURL(link.href);
+  return notice;
 }
 
 /** @param {Selector} selector @param {number} tasks @param {Range} range */
@@ -64,9 +97,16 @@ export function useLines(selector, tasks, range) {
     let timer = 0;
     function draw() {
       timer = 0;
-      // Each task sends its earlier lines in one piece.
-      kept = byTime(kept).slice(-KEPT_LINES);
+      kept = kept.slice(-KEPT_LINES);
       setLines([...kept]);
+    }
+    /** @type {Set<string>} */
+    const gaps = new Set();
+    let cancelled = false;
+    /** @param {string[]} found */
+    function report(found) {
+      for (const gap of found) gaps.add(gap);
+      if (found.length) incomplete(gaps).then((notice) => cancelled || setProblem(notice));
     }
     setProblem('');
 
@@ -76,13 +116,19 @@ export function useLines(selector, tasks, range) {
       'Logs/SubscribeLogs',
       { selector, options },
       (message, first) => {
-        if (first) kept = [];
+        if (first) {
+          kept = [];
+          gaps.clear();
+          setProblem('');
+        }
+        report(gapsIn(message.messages));
         kept.push(...within(message.messages, range).slice(-KEPT_LINES).map(toLine));
         timer ||= setTimeout(draw, DRAW_MILLIS);
       },
-      (error) => setProblem(error?.message ?? ''),
+      (error) => report(error ? [error.message] : []),
     );
     return () => {
+      cancelled = true;
       cancel();
       clearTimeout(timer);
     };
@@ -137,9 +183,6 @@ const origin = (taskId) =>
       name: taskName(task),
       specVersion: Number(task.specVersion?.index),
       firstFailure: firstFailure(task),
-      ended: ['FAILED', 'COMPLETE', 'SHUTDOWN'].includes(task.status.state)
-        ? Date.parse(task.meta.updatedAt)
-        : undefined,
     }),
     () => ({ name: taskId.slice(0, 12), specVersion: 0 }),
   );

@@ -3,7 +3,7 @@ import { html, useLayoutEffect, useMemo, useRef, useState } from '../lib/preact.
 import { useCanaries } from './canaries.js';
 import { clock, count, counted } from './format.js';
 import { useAnswer } from './live.js';
-import { download, last, toLine, useLines, useTaskNames } from './log-lines.js';
+import { download, gapsIn, last, toLine, useLines, useTaskNames, within } from './log-lines.js';
 import { Checkbox, Empty, Search, Section, useFound } from './page.js';
 import { href, useParameter } from './route.js';
 import { Notice } from './state.js';
@@ -33,16 +33,17 @@ function Output({ selector, tasks }) {
   const [until, setUntil] = useParameter('until');
   const [failure, setFailure] = useState('');
   const { lines, problem, mayLackOlder } = useLines(selector, tasks, { from, until });
-  const save = () =>
-    download(selector, tasks, { from, until }).then(
-      () => setFailure(''),
-      (error) => setFailure(`Nothing was saved: ${error.message}`),
-    );
+  const [saving, setSaving] = useState(false);
+  async function save() {
+    setSaving(true);
+    setFailure(await download(selector, { from, until }).catch((error) => `Nothing was saved: ${error.message}`));
+    setSaving(false);
+  }
   // While the reader does not follow, the lines stand still.
   const [held, setHeld] = useState(/** @type {Line[] | null} */ (null));
   useLayoutEffect(() => setHeld(null), [from, until]);
   const names = useTaskNames(selector.taskIds ? [] : lines);
-  const all = byAttempt(held ?? lines, names);
+  const all = held ?? lines;
   const firstFailures = new Set(Object.values(names).map((origin) => origin.firstFailure));
   const canaries = useCanaries();
   function mark(/** @type {Line} */ line) {
@@ -67,7 +68,7 @@ function Output({ selector, tasks }) {
     <${Checkbox} checked=${!held} onChange=${(/** @type {boolean} */ follow) => setHeld(follow ? null : lines)}>Follow<//>
     <${Moment} label="From" value=${from} onChange=${setFrom} /><${Moment} label="Until" value=${until} onChange=${setUntil} />
     <${Search} label="Search the lines" />
-    <button onClick=${save}>Download</button>`;
+    <button onClick=${save} disabled=${saving}>Download</button>`;
   return html`
     <${Section} title="Output" tools=${tools}>
       ${(failure || problem) && html`<${Notice} tone="warn"><${Text} value=${failure || problem} /><//>`}
@@ -83,17 +84,15 @@ function Output({ selector, tasks }) {
 const Moment = ({ label, value, onChange }) => html`
   <label>${label}<input type="datetime-local" value=${value} onChange=${(/** @type {{target: HTMLInputElement}} */ { target }) => onChange(target.value)} /></label>`;
 
-/** The lines of processes have no times, so the ends of their tasks order them. @param {Line[]} lines @param {Record<string, {ended?: number}>} origins */
-function byAttempt(lines, origins) {
-  const end = (/** @type {Line} */ line) => origins[line.taskId]?.ended ?? Number.MAX_SAFE_INTEGER;
-  return lines.every((line) => line.time) ? lines : lines.toSorted((a, b) => end(a) - end(b));
-}
-
 /** The end of a task's output. @param {{taskId: string, running: boolean}} props */
 export function LastLines({ taskId, running }) {
   const request = { selector: { taskIds: [taskId] }, options: { tail: last(LAST_LINES) } };
-  const read = async () =>
-    (await collect('Logs/SubscribeLogs', request)).flatMap(({ messages }) => messages.map(toLine));
+  async function read() {
+    const messages = (await collect('Logs/SubscribeLogs', request)).flatMap((part) => part.messages);
+    const [gap] = gapsIn(messages);
+    if (gap) throw new Error(gap);
+    return within(messages, { from: '', until: '' }).slice(-LAST_LINES).map(toLine);
+  }
   const { data, error } = useAnswer(read, [taskId, running], running ? LAST_LINES_MILLIS : undefined);
   const instead = error
     ? `The output cannot be read: ${error.message}`

@@ -17,23 +17,3 @@ export function sorted(rows, column, descending) {
     )
     .map(({ row }) => row);
 }
-
-/**
- * Orders lines by time. A line without one stays before the next line of its task, or else where it has arrived.
- * @template {{taskId: string, time?: string}} T
- * @param {T[]} lines in the order of their arrival
- */
-export function byTime(lines) {
-  let latest = 0;
-  const timed = lines.map((line) => {
-    const at = line.time ? Date.parse(line.time) : latest;
-    latest = Math.max(latest, at);
-    return { line, at };
-  });
-  const next = new Map();
-  for (const entry of timed.toReversed()) {
-    if (entry.line.time) next.set(entry.line.taskId, entry.at);
-    else entry.at = Math.min(entry.at, next.get(entry.line.taskId) ?? entry.at);
-  }
-  return timed.sort((a, b) => a.at - b.at).map(({ line }) => line);
-}

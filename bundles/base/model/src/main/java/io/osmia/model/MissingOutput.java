@@ -25,6 +25,11 @@ public final class MissingOutput {
                 .build();
     }
 
+    /** SwarmKit's reason for a node that is down (rule 9.1.7). */
+    public static String unavailable(String nodeId) {
+        return "node " + nodeId + " is not available";
+    }
+
     /** Whether the data of a message is such a reason, rather than output. */
     public static boolean is(LogMessage message) {
         return message.getAttrsCount() > 0

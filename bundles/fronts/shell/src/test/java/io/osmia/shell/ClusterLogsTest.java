@@ -88,7 +88,7 @@ class ClusterLogsTest {
                             + ": its output has no times; ask for the last lines instead"));
         }
         assertThat(cli.refusal(1, "task", "logs", "--since", "10m", "--timestamps", "web.1")).isEqualTo(
-                "some output is not shown: the output of osmia/host tasks has no timestamps; give --tail N instead of --since");
+                "some output is not shown: the output of some tasks has no timestamps; use --tail N instead of --since");
     }
 
     @Test
@@ -123,7 +123,8 @@ class ClusterLogsTest {
 
     @Test
     void whoFollowsHearsAtOnceOfANodeThatIsAway() {
-        cli.control.nodes.set(1, Samples.node("node2id", "two", NodeStatus.State.DOWN));
+        cli.broker.lines.add(MissingOutput.message(LogContext.newBuilder().setNodeId("node2id").build(),
+                MissingOutput.unavailable("node2id")));
         cli.meanwhile = () -> {
             if (cli.printed().contains("there")) {
                 cli.control.tasks.clear();
@@ -133,5 +134,22 @@ class ClusterLogsTest {
         assertThat(result.err()).isEqualTo("osmia: not shown: node two is not available\n"
                 + "osmia: some output is not shown: node two is not available\n");
         assertThat(result.code()).isEqualTo(1);
+    }
+
+    @Test
+    void aTailOfZeroAsksForNewLinesAndContinuesFromThereWithANewLeader() {
+        cli.broker.failures.set(1);
+        cli.meanwhile = () -> {
+            if (cli.broker.requests.size() == 2) {
+                cli.control.tasks.clear();
+            }
+        };
+
+        assertThat(cli.run("service", "logs", "--follow", "--tail", "0", "web").code()).isZero();
+
+        assertThat(options(0).getTail()).isEqualTo(-1);
+        assertThat(options(0).hasSince()).isFalse();
+        assertThat(options(1).getTail()).isZero();
+        assertThat(options(1).getSince().getSeconds()).isEqualTo(Cli.NOW);
     }
 }

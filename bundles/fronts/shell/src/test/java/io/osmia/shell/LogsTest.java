@@ -7,7 +7,6 @@ import io.osmia.wire.osmia.ManagerMember;
 import io.osmia.wire.osmia.ManagerStatus;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import io.osmia.wire.swarmkit.NodeStatus;
-import io.osmia.wire.swarmkit.ReplicatedJob;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -133,28 +132,13 @@ class LogsTest {
     }
 
     @Test
-    void attemptsOfAJobKeepTheirOrderAcrossNodes() {
-        cli.control.services.set(0, web.toBuilder()
-                .setSpec(web.getSpec().toBuilder().setReplicatedJob(ReplicatedJob.getDefaultInstance())).build());
-        cli.control.tasks.clear();
-        cli.lines.clear();
-        for (int attempt = 3; attempt > 0; attempt--) {
-            Task.Builder task = on("node" + attempt, Samples.task("t" + attempt, web, 0, TaskState.FAILED)).toBuilder();
-            task.getJobIterationBuilder().setIndex(1);
-            task.getMetaBuilder().getCreatedAtBuilder().setSeconds(attempt);
-            cli.control.tasks.add(task.build());
-            cli.lines.add(line(task.getId(), LogLine.Stream.STDOUT, "attempt " + attempt));
-        }
-        assertThat(cli.run("service", "logs", "web").out()).containsSubsequence("attempt 1", "attempt 2", "attempt 3");
-    }
-
-    @Test
-    void eachLineOfAnEndedTaskStandsUnderItsOwnHeading() {
+    void anEndedTaskHasOneHeadingAtItsFirstLine() {
         cli.control.tasks.add(Samples.history(Samples.task("t2", web, 2, TaskState.FAILED), TaskState.FAILED));
         cli.lines.addFirst(line("t2", LogLine.Stream.STDOUT, "start\r"));
         cli.lines.add(line("t2", LogLine.Stream.STDOUT, "fatal\r"));
         cli.atTerminal = true;
         assertThat(cli.run("service", "logs", "web").out())
-                .containsSubsequence("── web.2", "start\n", "── web.1", "héllo", "── web.2", "fatal\n");
+                .containsSubsequence("── web.2", "start\n", "── web.1", "héllo", "fatal\n")
+                .containsOnlyOnce("── web.2");
     }
 }

@@ -9,11 +9,13 @@ import picocli.CommandLine.Option;
 /** The flags of the log commands. */
 public final class LogOptions {
 
+    private static final String ALL = "all";
+
     @Option(names = {"-f", "--follow"}, description = "Keep showing new output.")
     private boolean follow;
 
-    @Option(names = "--tail", paramLabel = "N", defaultValue = "0", description = "Only the last lines of each task; also -n N.")
-    private int tail;
+    @Option(names = "--tail", paramLabel = "N", description = "Only the last N lines of each task; 0 for only new lines. Default: all. Also -n N.")
+    private String tail = ALL;
 
     @Option(names = "--since", paramLabel = "TIME", defaultValue = "", description = "Only lines from this time on, such as 2026-01-31T12:00:00Z, or the last 10m.")
     private String since = "";
@@ -22,10 +24,15 @@ public final class LogOptions {
     private boolean timestamps;
 
     public ReadLogsRequest.Builder request() {
-        if (tail < 0) {
-            throw Failure.usage("--tail takes a number that is not negative, not " + tail);
+        ReadLogsRequest.Builder request = ReadLogsRequest.newBuilder().setFollow(follow);
+        if (tail.equals(ALL)) {
+            return request;
         }
-        return ReadLogsRequest.newBuilder().setFollow(follow).setTail(tail);
+        if (!tail.matches("[0-9]{1,9}")) {
+            throw Failure.usage("--tail takes 'all' or a number that is not negative, not " + tail);
+        }
+        int lines = Integer.parseInt(tail);
+        return request.setTail(lines).setOnlyNew(lines == 0);
     }
 
     /** The earliest time of a line; {@link Instant#EPOCH} for no limit. */

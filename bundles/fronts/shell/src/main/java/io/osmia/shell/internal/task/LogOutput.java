@@ -21,7 +21,6 @@ import io.osmia.wire.swarmkit.Task;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -37,9 +36,6 @@ public final class LogOutput implements LogListener {
     private final Instant since;
     private final LogPrinter printer;
     private final Set<String> missing = new LinkedHashSet<>();
-    /** The ids of the tasks that have sent lines, and of those whose output is complete. */
-    private final Set<String> heard = new HashSet<>();
-    private final Set<String> printed = new HashSet<>();
     private final List<Task> onOtherNodes = new ArrayList<>();
 
     public LogOutput(NodeConnection session, LogOptions options, ReadLogsRequest request) {
@@ -51,25 +47,9 @@ public final class LogOutput implements LogListener {
 
     /** Returns when {@link OsmiaClient#readLogs} does; fails then if output is missing. */
     public void print() {
-        List<Task> tasks = tasksOfServices();
-        printer.markAttempts(tasks);
-        try {
-            EarlierAttempts.rounds(tasks, printer.slots()).forEach(this::printRound);
-        } catch (StatusRuntimeException e) {
-            if (!request.getFollow()) { // following outlasts a change of the leader, and brings the rest unordered
-                throw e;
-            }
-        }
-        onOtherNodes.clear(); // the last request names them all
+        printer.markAttempts(tasksOfServices());
         session.client().readLogs(request, since, this);
         finish();
-    }
-
-    /** A task whose node is away counts as not printed, so its lines can still follow. */
-    private void printRound(List<String> taskIds) {
-        session.client().readLogs(request.toBuilder().clearServiceIds().addAllTaskIds(taskIds).setFollow(false).build(),
-                since, this);
-        printed.addAll(heard);
     }
 
     private List<Task> tasksOfServices() {
@@ -81,7 +61,7 @@ public final class LogOutput implements LogListener {
                     .setFilters(ListTasksRequest.Filters.newBuilder().addAllServiceIds(request.getServiceIdsList()))
                     .build()).getTasksList();
         } catch (StatusRuntimeException e) {
-            return List.of(); // the output is more important than its order
+            return List.of(); // the output is more important than its headings
         }
     }
 
@@ -109,7 +89,8 @@ public final class LogOutput implements LogListener {
             String id = output.getTaskId();
             printer.remember(Task.newBuilder().setId(id).setServiceAnnotations(service.getSpec().getAnnotations())
                     .setSlot(output.getSlot()).setNodeId(nodeId).build());
-            int first = request.getTail() == 0 ? 0 : Math.max(0, output.getLinesCount() - request.getTail());
+            int first = request.getTail() == 0 && !request.getOnlyNew() ? 0
+                    : Math.max(0, output.getLinesCount() - request.getTail());
             for (LogLine line : output.getLinesList().subList(first, output.getLinesCount())) {
                 if (!Times.of(line.getTimestamp()).isBefore(since)) {
                     printer.write(line.toBuilder().setTaskId(id).build());
@@ -136,10 +117,6 @@ public final class LogOutput implements LogListener {
     /** {@code checkError} flushes a followed line at once, and notices a closed pipe, as after {@code head}. */
     @Override
     public boolean line(LogLine line) {
-        if (printed.contains(line.getTaskId())) {
-            return true;
-        }
-        heard.add(line.getTaskId());
         PrintStream stream = printer.write(line);
         return !request.getFollow() || !stream.checkError();
     }
@@ -155,7 +132,7 @@ public final class LogOutput implements LogListener {
             case LogGap.Reported(String reason) -> missing(printer.named(reason));
             case LogGap.NodeDown(String node) -> missing("node " + printer.nodes().get(node) + " is not available");
             case LogGap.NoTimestamps() ->
-                missing("the output of osmia/host tasks has no timestamps; give --tail N instead of --since");
+                missing("the output of some tasks has no timestamps; use --tail N instead of --since");
             case LogGap.Reconnected() -> missing(
                     "lines without a time that were printed while the leader changed or the connection was replaced");
             case LogGap.OnOtherNodes(List<Task> tasks) -> {

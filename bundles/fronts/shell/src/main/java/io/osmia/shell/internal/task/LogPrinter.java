@@ -14,6 +14,7 @@ import io.osmia.wire.Times;
 import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.swarmkit.GetTaskRequest;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskState;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -34,7 +35,7 @@ final class LogPrinter {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z'").withZone(ZoneOffset.UTC);
 
-    /** Replaces the time for lines of plain processes, which have none. */
+    /** Replaces the time for lines that have none. */
     private static final String TIMELESS = "-" + " ".repeat("2026-01-01T00:00:00.000000000Z".length() - 1);
 
     private static final Pattern ORIGIN = Pattern.compile("\\b(node|task) (\\w+)");
@@ -52,7 +53,7 @@ final class LogPrinter {
     private final Set<String> begunTasks = new HashSet<>();
     private final Set<String> begunSlots = new HashSet<>();
     private boolean marksAttempts;
-    private String lastHeading = "";
+    private boolean hasHeadings;
     private LogLine.Stream lastStream = LogLine.Stream.STDOUT;
 
     /** @param timed whether lines begin with their time */
@@ -61,10 +62,6 @@ final class LogPrinter {
         this.nodes = nodes;
         this.slots = new Slots(session);
         this.timed = timed;
-    }
-
-    Slots slots() {
-        return slots;
     }
 
     NodeNames nodes() {
@@ -91,18 +88,16 @@ final class LogPrinter {
         tasks.forEach(task -> FirstFailure.idIn(task).ifPresent(firstFailures::add));
     }
 
-    /** Nodes send at the same time, so an ended task gets its heading again after the lines of another. */
+    /** A running task has a heading only where it follows another attempt. */
     private boolean beginsSection(Task task) {
         boolean isFirstLine = begunTasks.add(task.getId());
         boolean isFirstOfSlot = begunSlots.add(name(task));
-        if (EarlierAttempts.hasEnded(task) && !TaskFacts.isWanted(task)) {
-            return !lastHeading.equals(task.getId());
-        }
-        return isFirstLine && (!isFirstOfSlot || !lastHeading.isEmpty());
+        boolean isReplaced = task.getStatus().getStateValue() > TaskState.RUNNING_VALUE && !TaskFacts.isWanted(task);
+        return isFirstLine && (isReplaced || !isFirstOfSlot || hasHeadings);
     }
 
     private void printHeading(Task task) {
-        lastHeading = task.getId();
+        hasHeadings = true;
         String title = name(task) + (firstFailures.contains(task.getId()) ? ", first failure" : "")
                 + (Restarts.of(task) > 0 ? ", restart " + Restarts.of(task) : "");
         session.err().flush();

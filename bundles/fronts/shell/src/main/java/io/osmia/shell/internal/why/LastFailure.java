@@ -1,37 +1,27 @@
 package io.osmia.shell.internal.why;
 
-import io.grpc.Context;
-import io.grpc.StatusRuntimeException;
-import io.osmia.client.LogGap;
-import io.osmia.client.LogListener;
 import io.osmia.model.FirstFailure;
 import io.osmia.model.Restarts;
-import io.osmia.shell.internal.command.Failure;
+import io.osmia.shell.internal.command.LastOutput;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.NodeNames;
 import io.osmia.shell.internal.command.TaskTexts;
 import io.osmia.shell.internal.text.Words;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.Times;
-import io.osmia.wire.osmia.LogLine;
-import io.osmia.wire.osmia.ReadLogsRequest;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import java.io.PrintStream;
-import java.time.Instant;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
 
 /** The part of {@code task why} about the end of a task. In a crash loop, the name of a slot stands for the replacement of that task. */
 record LastFailure(NodeConnection session, NodeNames nodes, List<Task> slot) {
 
-    private static final int LINES = 20;
-
     /** The engine that has the output may hang. */
-    private static final long TIMEOUT_SECONDS = 10;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** Prints nothing for a task that has neither ended by itself nor replaced such a task. */
     void print(Task task) {
@@ -71,53 +61,14 @@ record LastFailure(NodeConnection session, NodeNames nodes, List<Task> slot) {
         }
     }
 
-    /** Reads as the caller. Output that is missing or forbidden does not fail the command. */
     private void printOutput(Task task) {
-        session.out().println("Last output:");
-        ReadLogsRequest request = ReadLogsRequest.newBuilder().addTaskIds(task.getId()).setTail(LINES).build();
-        Lines lines = new Lines(session.out());
-        try (Context.CancellableContext bounded =
-                Context.current().withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS, ForkJoinPool.commonPool())) {
-            bounded.run(() -> session.client().readLogs(request, Instant.EPOCH, lines));
-            lines.finish();
-        } catch (StatusRuntimeException e) {
-            lines.missing(Failure.of(e).getMessage());
-        }
-    }
-
-    private static final class Lines implements LogListener {
-
-        private final PrintStream out;
-        private boolean empty = true;
-
-        Lines(PrintStream out) {
-            this.out = out;
-        }
-
-        @Override
-        public boolean line(LogLine line) {
-            print(VisibleText.outputLine(line.getData().toStringUtf8()));
-            return true;
-        }
-
-        @Override
-        public void gap(LogGap gap) {
-            missing(gap instanceof LogGap.Reported(String reason) ? reason : "its node cannot be asked");
-        }
-
-        void missing(String reason) {
-            print("(not shown: " + VisibleText.line(reason) + ")");
-        }
-
-        void finish() {
-            if (empty) {
-                print("(none)");
-            }
-        }
-
-        private void print(String text) {
-            empty = false;
-            out.println("  " + text);
+        PrintStream out = session.out();
+        out.println("Last output:");
+        LastOutput output = LastOutput.read(session.client(), task.getId(), TIMEOUT);
+        output.lines().forEach(line -> out.println("  " + VisibleText.outputLine(line)));
+        output.gaps().forEach(reason -> out.println("  (not shown: " + VisibleText.line(reason) + ")"));
+        if (output.lines().isEmpty() && output.gaps().isEmpty()) {
+            out.println("  (none)");
         }
     }
 }

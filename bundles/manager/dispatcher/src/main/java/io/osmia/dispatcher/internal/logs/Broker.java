@@ -3,6 +3,7 @@ package io.osmia.dispatcher.internal.logs;
 import io.grpc.Status;
 import io.osmia.dispatcher.internal.Sink;
 import io.osmia.dispatcher.internal.logs.LogSubscription.Part;
+import io.osmia.model.FeatureLevel;
 import io.osmia.model.MissingOutput;
 import io.osmia.model.TaskFacts;
 import io.osmia.store.Change;
@@ -10,6 +11,7 @@ import io.osmia.store.Commit;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.store.loop.Reactor;
+import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.LogContext;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeStatus;
@@ -26,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,16 +43,18 @@ final class Broker implements Reactor {
     private static final Status DROPPED =
             Status.ABORTED.withDescription("the node has called again, or counts as down; call again");
 
-    /** How long a subscription waits for a node that does not listen yet, as after a change of the leader. */
-    private static final Duration LISTEN_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
 
     private final Map<String, SubscriptionListener> listeners = new LinkedHashMap<>();
     private final Set<SubscriptionListener> waiting = new LinkedHashSet<>();
     private final Map<String, LogSubscription> subscriptions = new ConcurrentHashMap<>();
+    private final Supplier<Instant> clock;
     private View view;
+    private Instant nextCheck = Instant.EPOCH;
 
-    Broker(View view) {
+    Broker(View view, Supplier<Instant> clock) {
         this.view = view;
+        this.clock = clock;
     }
 
     /** The subscription with this id. Thread-safe. */
@@ -77,11 +83,11 @@ final class Broker implements Reactor {
      *
      * @param latest the current state of the store, which contains the client's own earlier writes
      */
-    void subscribe(String id, SubscribeLogsRequest request, ClientStream client, View latest, Instant now) {
+    void subscribe(String id, SubscribeLogsRequest request, ClientStream client, View latest) {
         if (client.isOver()) {
             return; // the client has cancelled already, so no later message would remove the subscription
         }
-        LogSubscription subscription = new LogSubscription(id, request, client, now.plus(LISTEN_TIMEOUT));
+        LogSubscription subscription = new LogSubscription(id, request, client, clock);
         subscriptions.put(id, subscription);
         Set<String> nodes = new LinkedHashSet<>(subscription.nodeIds());
         for (Task task : subscription.tasks(latest)) {
@@ -91,6 +97,7 @@ final class Broker implements Reactor {
                 subscription.missing("task " + task.getId() + " has not been scheduled");
             }
         }
+        nodes.stream().filter(this::sortsItsLines).forEach(subscription::await);
         nodes.forEach(nodeId -> begin(subscription, nodeId));
         endIfComplete(subscription);
     }
@@ -104,14 +111,35 @@ final class Broker implements Reactor {
         } else if (isAway(nodeId)) {
             // If the client follows, a node that returns gets the subscription then.
             subscription.nodes().put(nodeId, Part.ENDED);
-            subscription.missing(unavailable(nodeId));
+            subscription.missing(MissingOutput.unavailable(nodeId));
+            subscription.source(nodeId).release();
+            reportDown(subscription, nodeId);
         } else {
             subscription.nodes().put(nodeId, Part.AWAITED);
         }
     }
 
-    private static String unavailable(String nodeId) {
-        return "node " + nodeId + " is not available";
+    /** Other agents, such as Docker's, neither sort their lines nor say when they have caught up. */
+    private boolean sortsItsLines(String nodeId) {
+        Node node = view.get(Table.NODES, nodeId);
+        return node != null && FeatureLevel.of(node) >= FeatureLevel.CURRENT;
+    }
+
+    /** A stream that follows has no final status, so it gets a line in the name of a task. Stock clients need one, and a time. */
+    private void reportDown(LogSubscription subscription, String nodeId) {
+        if (!subscription.follows()) {
+            return;
+        }
+        subscription.tasks(view).stream()
+                .filter(task -> task.getNodeId().equals(nodeId)
+                        && LogSubscription.hasPrinted(task.getStatus().getState()))
+                .findFirst()
+                .map(task -> LogContext.newBuilder().setNodeId(nodeId).setServiceId(task.getServiceId())
+                        .setTaskId(task.getId()).build())
+                .ifPresent(context -> subscription.client().send(SubscribeLogsMessage.newBuilder()
+                        .addMessages(MissingOutput.message(context, MissingOutput.unavailable(nodeId)).toBuilder()
+                                .setTimestamp(Times.of(clock.get())))
+                        .build(), () -> {}));
     }
 
     private boolean isAway(String nodeId) {
@@ -153,8 +181,8 @@ final class Broker implements Reactor {
         for (LogSubscription subscription : subscriptions.values()) {
             Part part = subscription.nodes().get(nodeId);
             if (part == Part.AWAITED || (part != null && subscription.follows())) {
-                subscription.nodes().put(nodeId, Part.PUBLISHING);
                 listener.begin(subscription.messageAgain(nodeId));
+                subscription.nodes().put(nodeId, Part.PUBLISHING);
                 if (subscription.isTimeless(nodeId)) {
                     subscription.client().send(gap(nodeId), () -> {});
                 }
@@ -191,7 +219,7 @@ final class Broker implements Reactor {
     private void lost(LogSubscription subscription, String nodeId) {
         Part part = subscription.nodes().get(nodeId);
         if (part == Part.AWAITED) {
-            ended(subscription, nodeId, unavailable(nodeId));
+            ended(subscription, nodeId, MissingOutput.unavailable(nodeId));
         } else if (part == Part.PUBLISHING) {
             ended(subscription, nodeId, "node " + nodeId + " disconnected unexpectedly");
         }
@@ -204,6 +232,7 @@ final class Broker implements Reactor {
      */
     void ended(LogSubscription subscription, String nodeId, String reason) {
         if (subscription.nodes().replace(nodeId, Part.ENDED) != null) {
+            subscription.source(nodeId).release();
             if (!reason.isEmpty()) {
                 subscription.missing(reason);
             }
@@ -233,7 +262,10 @@ final class Broker implements Reactor {
         if (former == null || former.getStatus().getState() != NodeStatus.State.DOWN
                 || view.get(Table.NODES, nodeId) == null) {
             drop(nodeId);
-            subscriptions.values().forEach(subscription -> lost(subscription, nodeId));
+            for (LogSubscription subscription : subscriptions.values()) {
+                lost(subscription, nodeId);
+                reportDown(subscription, nodeId);
+            }
         }
     }
 
@@ -251,7 +283,9 @@ final class Broker implements Reactor {
             if (!now.isBefore(subscription.listenDeadline())) {
                 awaited(subscription).forEach(nodeId -> lost(subscription, nodeId));
             }
+            subscription.merge().releaseSilent();
         }
+        nextCheck = now.plus(BETWEEN_CHECKS);
         waiting.removeIf(SubscriptionListener::flush);
     }
 
@@ -264,9 +298,11 @@ final class Broker implements Reactor {
 
     @Override
     public @Nullable Instant deadline() {
-        return subscriptions.values().stream()
-                .filter(subscription -> !awaited(subscription).isEmpty())
-                .map(LogSubscription::listenDeadline)
+        Stream<Instant> forSilence = subscriptions.values().stream()
+                .filter(subscription -> subscription.merge().isWaiting()).map(_ -> nextCheck);
+        Stream<Instant> forListeners = subscriptions.values().stream()
+                .filter(subscription -> !awaited(subscription).isEmpty()).map(LogSubscription::listenDeadline);
+        return Stream.concat(forSilence, forListeners)
                 .min(Instant::compareTo)
                 .orElse(null);
     }

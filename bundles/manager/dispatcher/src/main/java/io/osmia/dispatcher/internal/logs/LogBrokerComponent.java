@@ -44,7 +44,6 @@ public final class LogBrokerComponent implements BindableService, TaskOutput {
     private final StoreLoop loop;
     private final LoopInbox inbox;
     private final Ids ids;
-    private final Clock clock;
 
     @Activate
     public LogBrokerComponent(
@@ -52,9 +51,9 @@ public final class LogBrokerComponent implements BindableService, TaskOutput {
         this.store = store;
         this.ids = ids;
         // The loop uses the same clock.
-        this.clock = clock.steady();
-        broker = new Broker(store.view());
-        loop = new StoreLoop("log-broker", store, this.clock, broker);
+        Clock steady = clock.steady();
+        broker = new Broker(store.view(), steady::now);
+        loop = new StoreLoop("log-broker", store, steady, broker);
         inbox = new LoopInbox("log broker", loop::post);
         loop.start();
     }
@@ -140,7 +139,7 @@ public final class LogBrokerComponent implements BindableService, TaskOutput {
     private void subscribe(SubscribeLogsRequest request, StreamObserver<SubscribeLogsMessage> observer) {
         String id = ids.next();
         ClientStream client = new ClientStream(observer, () -> loop.post(() -> broker.unsubscribe(id)));
-        if (!inbox.post(() -> broker.subscribe(id, request, client, store.view(), clock.now()))) {
+        if (!inbox.post(() -> broker.subscribe(id, request, client, store.view()))) {
             client.end(Broker.STOPPED);
         }
     }

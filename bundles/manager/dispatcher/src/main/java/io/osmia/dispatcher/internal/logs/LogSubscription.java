@@ -2,6 +2,7 @@ package io.osmia.dispatcher.internal.logs;
 
 import com.google.protobuf.Timestamp;
 import io.grpc.Status;
+import io.osmia.model.LogMerge;
 import io.osmia.model.MissingOutput;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -11,10 +12,12 @@ import io.osmia.wire.Times;
 import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.LogSelector;
 import io.osmia.wire.swarmkit.LogSubscriptionOptions;
+import io.osmia.wire.swarmkit.SubscribeLogsMessage;
 import io.osmia.wire.swarmkit.SubscribeLogsRequest;
 import io.osmia.wire.swarmkit.SubscriptionMessage;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,10 +27,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * The log request of one client, and the progress of each node. Used by the broker's loop only, except for
- * {@link #client} and {@link #saw}.
+ * {@link #client}, {@link #source} and {@link #saw}.
  */
 final class LogSubscription {
 
@@ -42,29 +46,33 @@ final class LogSubscription {
     /** Limit of the status text: gRPC puts it into a header, and clients accept 8 kB of headers. */
     private static final int LONGEST_TEXT = 3_000;
 
+    /** How long a subscription waits for a node that does not listen yet, as after a change of the leader. */
+    private static final Duration LISTEN_TIMEOUT = Duration.ofSeconds(5);
+
     private final String id;
     private final LogSelector selector;
     private final LogSubscriptionOptions options;
     private final ClientStream client;
-    private final Instant listenDeadline;
+    private final Instant begun;
+    private final LogMerge<LogMessage> merge;
+    private final Map<String, LogMerge<LogMessage>.Source> sources = new ConcurrentHashMap<>();
     private final Map<String, Part> nodes = new TreeMap<>();
     /** Nodes whose first task came after the subscription began, so that every line is new. */
     private final Set<String> newcomers = new HashSet<>();
     private final Set<String> reasons = new LinkedHashSet<>();
     /** The time of the latest line of each node. */
     private final Map<String, Timestamp> latest = new ConcurrentHashMap<>();
-    /** The nodes with lines that have no time, as those of plain processes. */
+    /** The nodes with lines that have no time. */
     private final Set<String> timeless = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param listenDeadline until when to wait for nodes that do not listen yet
-     */
-    LogSubscription(String id, SubscribeLogsRequest request, ClientStream client, Instant listenDeadline) {
+    LogSubscription(String id, SubscribeLogsRequest request, ClientStream client, Supplier<Instant> clock) {
         this.id = id;
         this.selector = request.getSelector();
         this.options = request.getOptions();
         this.client = client;
-        this.listenDeadline = listenDeadline;
+        this.begun = clock.get();
+        this.merge = new LogMerge<>(line -> Times.of(line.getTimestamp()), LogMessage::getSerializedSize, clock,
+                (lines, sent) -> client.send(SubscribeLogsMessage.newBuilder().addAllMessages(lines).build(), sent));
     }
 
     String id() {
@@ -79,8 +87,23 @@ final class LogSubscription {
         return client;
     }
 
+    /** Until when to wait for nodes that do not listen yet. */
     Instant listenDeadline() {
-        return listenDeadline;
+        return begun.plus(LISTEN_TIMEOUT);
+    }
+
+    LogMerge<LogMessage> merge() {
+        return merge;
+    }
+
+    /** Holds back the lines of others until this node has sent its earlier ones. */
+    void await(String nodeId) {
+        sources.put(nodeId, merge.source(true));
+    }
+
+    /** Takes the lines of the node. Thread-safe. */
+    LogMerge<LogMessage>.Source source(String nodeId) {
+        return sources.computeIfAbsent(nodeId, _ -> merge.source(false));
     }
 
     Map<String, Part> nodes() {
@@ -112,7 +135,7 @@ final class LogSubscription {
      * Whether a task in this state may have output. STARTING counts: a container stays in it until it is healthy, and
      * its output says why it is not.
      */
-    private static boolean hasPrinted(TaskState state) {
+    static boolean hasPrinted(TaskState state) {
         return state.getNumber() >= TaskState.STARTING_VALUE && state != TaskState.REJECTED;
     }
 
@@ -149,12 +172,11 @@ final class LogSubscription {
             return message(options.toBuilder().setTail(-1).build());
         }
         Timestamp last = latest.get(nodeId);
-        return last == null
-                ? message(nodeId)
-                : message(options.toBuilder()
-                        .setTail(0)
-                        .setSince(Times.of(Times.of(last).plusNanos(1)))
-                        .build());
+        if (last == null && (options.getTail() != -1 || nodes.get(nodeId) == Part.AWAITED)) {
+            return message(nodeId);
+        }
+        Instant since = last == null ? begun : Times.of(last).plusNanos(1);
+        return message(options.toBuilder().setTail(0).setSince(Times.of(since)).build());
     }
 
     /** Selector and options are always set: a Docker Engine reads both without a check. */

@@ -7,7 +7,7 @@ import io.grpc.stub.StreamObserver;
 import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.PublishLogsMessage;
 import io.osmia.wire.swarmkit.PublishLogsResponse;
-import io.osmia.wire.swarmkit.SubscribeLogsMessage;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -58,14 +58,14 @@ final class PublishLogsObserver implements StreamObserver<PublishLogsMessage> {
             call.onError(refusal.asRuntimeException());
         } else if (message.getClose()) {
             onCompleted();
+        } else if (message.getMessagesCount() == 0) {
+            to.source(nodeId).release();
+            call.request(1);
         } else {
-            SubscribeLogsMessage.Builder lines = SubscribeLogsMessage.newBuilder();
-            for (LogMessage published : message.getMessagesList()) {
-                LogMessage line = withoutUnknownTime(published);
-                to.saw(nodeId, line);
-                lines.addMessages(line);
-            }
-            to.client().send(lines.build(), () -> call.request(1));
+            List<LogMessage> lines =
+                    message.getMessagesList().stream().map(PublishLogsObserver::withoutUnknownTime).toList();
+            lines.forEach(line -> to.saw(nodeId, line));
+            to.source(nodeId).add(lines, () -> call.request(1));
         }
     }
 

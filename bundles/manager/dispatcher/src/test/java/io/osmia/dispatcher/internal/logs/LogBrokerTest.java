@@ -17,6 +17,8 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.MetadataUtils;
+import io.osmia.model.FeatureLevel;
+import io.osmia.model.LogMerge;
 import io.osmia.model.MissingOutput;
 import io.osmia.store.Table;
 import io.osmia.store.machine.LocalStore;
@@ -40,6 +42,8 @@ import io.osmia.wire.swarmkit.TaskStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -421,5 +425,79 @@ class LogBrokerTest {
         assertThat(client.end()).isEqualTo("ABORTED: broker is not running");
         assertThat(node.end()).isEqualTo("ABORTED: broker is not running");
         assertThat(follow(0).end()).isEqualTo("ABORTED: broker is not running");
+    }
+
+    private void runOsmiaOnBothNodes() {
+        for (String id : List.of("n1", "n2")) {
+            store.update(TERM, tx -> {
+                Node.Builder node = tx.get(Table.NODES, id).toBuilder();
+                node.getDescriptionBuilder().getEngineBuilder().putLabels(FeatureLevel.LABEL,
+                        "" + FeatureLevel.CURRENT);
+                return tx.update(Table.NODES, node.build());
+            });
+        }
+        create(task("t2", "n2", TaskState.FAILED));
+    }
+
+    private static PublishLogsMessage linesAt(String node, int... seconds) {
+        PublishLogsMessage.Builder message = PublishLogsMessage.newBuilder().setSubscriptionId("s1");
+        for (int second : seconds) {
+            message.addMessages(line("s1", node, "" + second).getMessages(0).toBuilder()
+                    .setTimestamp(Timestamp.newBuilder().setSeconds(second)));
+        }
+        return message.build();
+    }
+
+    private static List<String> next(OpenCall<?, SubscribeLogsMessage> client, int count) throws Exception {
+        List<String> texts = new ArrayList<>();
+        while (texts.size() < count) {
+            client.next().getMessagesList().forEach(line -> texts.add(line.getData().toStringUtf8()));
+        }
+        return texts;
+    }
+
+    @Test
+    void theLinesOfAllNodesAreSortedByTime() throws Exception {
+        runOsmiaOnBothNodes();
+        var one = listen("n1");
+        var two = listen("n2");
+        var client = follow(0);
+        one.next();
+        two.next();
+
+        publish("n1", linesAt("n1", 2, 3), linesAt("n1", 6), linesAt("n1"), linesAt("n1", 7));
+        publish("n2", linesAt("n2", 1, 4), linesAt("n2", 5), linesAt("n2"));
+
+        assertThat(next(client, 7)).containsExactly("1", "2", "3", "4", "5", "6", "7");
+    }
+
+    @Test
+    void aNodeThatHangsHoldsUpTheOthersOnlyForSomeSeconds() throws Exception {
+        runOsmiaOnBothNodes();
+        var one = listen("n1");
+        var two = listen("n2");
+        var client = follow(0);
+        one.next();
+        two.next();
+        publish("n1", linesAt("n1", 2));
+
+        skipped = LogMerge.SILENCE.plusSeconds(1);
+
+        assertThat(next(client, 1)).containsExactly("2");
+    }
+
+    @Test
+    void aClientThatFollowsHearsOfANodeThatIsOrGoesDown() throws Exception {
+        var node = listen("n1");
+        var first = follow(0);
+        node.next();
+
+        setState("n1", NodeStatus.State.DOWN);
+
+        SubscribeLogsMessage notice = first.next();
+        assertThat(text(notice)).isEqualTo("node n1 is not available\n");
+        assertThat(MissingOutput.is(notice.getMessages(0))).isTrue();
+        assertThat(notice.getMessages(0).getContext().getTaskId()).isEqualTo("t1");
+        assertThat(text(follow(0).next())).isEqualTo(text(notice));
     }
 }

@@ -2,6 +2,7 @@ package io.osmia.agent.internal.logs;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.StatusException;
 import io.osmia.agent.internal.hosting.ExecutorRegistry;
 import io.osmia.agent.internal.hosting.OutputReading;
 import io.osmia.agent.internal.task.Worker;
@@ -28,9 +29,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,18 +87,19 @@ final class LogPublisher implements AutoCloseable {
     }
 
     private void run() {
-        try {
+        try (MergedOutput<LogMessage> output =
+                new MergedOutput<>(line -> Times.of(line.getTimestamp()), LogMessage::getSerializedSize)) {
+            List<Source> sources = sources();
+            output.start(readers(sources, options.getTail()), true);
             if (options.getFollow()) {
-                follow();
+                follow(output, sources);
             } else {
-                for (Source source : sources()) {
-                    read(source, options.getTail());
-                }
+                output.deliverAll(publishCall::add);
             }
             publishCall.finish();
         } catch (InterruptedException e) {
             LOG.debug("the subscription has ended");
-        } catch (RuntimeException e) {
+        } catch (StatusException | RuntimeException e) {
             LOG.error("the output of tasks cannot be published", e);
             publishCall.cancel();
         }
@@ -127,46 +128,62 @@ final class LogPublisher implements AutoCloseable {
                 || selector.getTaskIdsList().contains(task.getId());
     }
 
-    /** Reads each task on a thread of its own, also the tasks that come later. Returns only by an interrupt. */
-    private void follow() throws InterruptedException {
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        try {
-            Set<String> begun = new HashSet<>();
-            long tail = options.getTail();
-            while (true) {
-                Set<String> present = new HashSet<>();
-                for (Source source : sources()) {
-                    present.add(source.task().getId());
-                    if (begun.add(source.task().getId())) {
-                        long lines = tail;
-                        threads.submit(() -> {
-                            read(source, lines);
-                            return true;
-                        });
-                    }
-                }
-                begun.retainAll(present);
-                tail = Long.max(tail, 0); // a task that starts later is read from its first line
-                Thread.sleep(BETWEEN_LOOKS);
+    /** Also reads the tasks that come later. Returns when the call has ended. */
+    private void follow(MergedOutput<LogMessage> output, List<Source> first)
+            throws StatusException, InterruptedException {
+        Set<String> begun = ids(first);
+        boolean hasCaughtUp = false;
+        long nextLook = System.nanoTime();
+        do {
+            if (!hasCaughtUp && output.hasCaughtUp()) {
+                hasCaughtUp = true;
+                publishCall.caughtUp();
             }
-        } finally {
-            threads.shutdownNow();
-        }
+            if (System.nanoTime() - nextLook >= 0) {
+                List<Source> present = sources();
+                List<Source> later = present.stream().filter(source -> !begun.contains(source.task().getId())).toList();
+                // A task that starts later is read from its first line.
+                output.start(readers(later, Long.max(options.getTail(), 0)), false);
+                begun.clear();
+                begun.addAll(ids(present));
+                nextLook = System.nanoTime() + BETWEEN_LOOKS.toNanos();
+            }
+        } while (output.deliver(publishCall::add, BETWEEN_LOOKS));
     }
 
-    private void read(Source source, long tail) throws InterruptedException {
+    private static Set<String> ids(List<Source> sources) {
+        return sources.stream().map(source -> source.task().getId()).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private List<MergedOutput.Reader<LogMessage>> readers(List<Source> sources, long tail) {
+        return sources.stream().<MergedOutput.Reader<LogMessage>>map(source -> lane -> read(source, tail, lane))
+                .toList();
+    }
+
+    /** Reads the existing lines first, since only those can be merged with others by time. */
+    private void read(Source source, long tail, MergedOutput<LogMessage>.Lane lane) throws InterruptedException {
         Task task = source.task();
         LogContext context = LogContext.newBuilder()
                 .setServiceId(task.getServiceId())
                 .setNodeId(nodeId)
                 .setTaskId(task.getId())
                 .build();
-        Predicate<OutputLine> sink = line -> publishCall.add(message(context, line));
+        Predicate<OutputLine> sink = line -> lane.add(message(context, line));
         OutputReading reading =
                 new OutputReading(executors, source.handle(), tail > 0 ? new First(tail, sink) : sink);
+        OutputRequest request = request(tail);
+        boolean readsExisting = !options.getFollow() || request.tail() != 0;
         while (true) {
             try {
-                reading.read(request(tail));
+                if (readsExisting) {
+                    reading.read(request);
+                    readsExisting = false;
+                    request = request.last(-1); // if there was no line, all are new
+                }
+                lane.caughtUp();
+                if (options.getFollow()) {
+                    reading.read(request.following());
+                }
                 return;
             } catch (ExecutorException e) {
                 if (source.rejected()) {
@@ -174,12 +191,13 @@ final class LogPublisher implements AutoCloseable {
                 }
                 if (!options.getFollow() || !e.temporary()) {
                     String reason = "task " + task.getId() + ": its output cannot be read: " + e.getMessage();
-                    publishCall.add(MissingOutput.message(context, reason).toBuilder()
+                    lane.add(MissingOutput.message(context, reason).toBuilder()
                             .setTimestamp(Times.of(Instant.EPOCH))
                             .build());
                     return;
                 }
                 LOG.debug("task {}: its output cannot be read at the moment", task.getId(), e);
+                lane.caughtUp();
             }
             Thread.sleep(AGAIN); // the next attempt continues after the last line
         }
@@ -194,7 +212,7 @@ final class LogPublisher implements AutoCloseable {
         return new OutputRequest(
                 wants(LogStream.LOG_STREAM_STDOUT),
                 wants(LogStream.LOG_STREAM_STDERR),
-                options.getFollow(),
+                false,
                 last,
                 options.hasSince() ? Times.of(options.getSince()) : Instant.EPOCH,
                 Instant.MAX,

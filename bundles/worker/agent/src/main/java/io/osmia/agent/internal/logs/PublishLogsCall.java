@@ -66,6 +66,20 @@ final class PublishLogsCall {
         }
     }
 
+    /** Sends the remaining lines, and then an empty message, which says that all further lines are new (rule 9.1.11). */
+    void caughtUp() {
+        lock.lock();
+        try {
+            ClientCallStreamObserver<PublishLogsMessage> open = call;
+            if (!over && open != null) {
+                send(open);
+                open.onNext(message().build());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Sends the remaining lines and the closing message. */
     void finish() {
         lock.lock();
@@ -73,9 +87,7 @@ final class PublishLogsCall {
             ClientCallStreamObserver<PublishLogsMessage> open = call;
             if (!over && open != null) {
                 over = true;
-                if (bytes > 0) {
-                    open.onNext(next.build());
-                }
+                send(open);
                 open.onNext(message().setClose(true).build());
                 open.onCompleted();
             }
@@ -107,7 +119,13 @@ final class PublishLogsCall {
 
     private void flush() {
         ClientCallStreamObserver<PublishLogsMessage> open = call;
-        if (!over && bytes > 0 && open != null && open.isReady()) {
+        if (!over && open != null && open.isReady()) {
+            send(open);
+        }
+    }
+
+    private void send(ClientCallStreamObserver<PublishLogsMessage> open) {
+        if (bytes > 0) {
             open.onNext(next.build());
             next = message();
             bytes = 0;

@@ -9,16 +9,14 @@ import io.osmia.api.executor.ExecutorException;
 import io.osmia.api.executor.TaskHandle;
 import io.osmia.api.executor.TaskOutput;
 import io.osmia.api.executor.TaskOutput.OutputRequest;
+import io.osmia.wire.Times;
+import io.osmia.wire.osmia.LogLine;
 import io.osmia.wire.osmia.ReadLogsRequest;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionService;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 
 /** One ReadLogs call: finds the tasks' output and sends it line by line, no faster than the client reads. */
 final class TaskLogReader {
@@ -37,36 +35,16 @@ final class TaskLogReader {
 
     /** Reads until the end, or until it is interrupted. */
     void read(ReadLogsRequest request) throws StatusException, InterruptedException {
-        List<TaskHandle> sources = sources(request);
         int tail = request.getTail() == 0 ? -1 : Integer.max(request.getTail(), 0);
-        if (request.getFollow()) {
-            follow(sources, tail);
-            return;
-        }
-        for (TaskHandle source : sources) {
-            read(source, false, tail);
-        }
-    }
-
-    /** Reads all sources at the same time. The first failure, or an interrupt, ends all of them. */
-    private void follow(List<TaskHandle> sources, int tail) throws StatusException, InterruptedException {
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-        try {
-            CompletionService<Boolean> readers = new ExecutorCompletionService<>(threads);
-            for (TaskHandle source : sources) {
-                readers.submit(() -> {
-                    read(source, true, tail);
-                    return true;
-                });
-            }
-            for (int ended = 0; ended < sources.size(); ended++) {
-                readers.take().get();
-            }
-        } catch (ExecutionException e) {
-            throw Status.fromThrowable(e.getCause()).asException();
-        } finally {
-            threads.shutdownNow();
-            threads.close();
+        OutputRequest existing = OutputRequest.ALL.last(request.getOnlyNew() ? 0 : tail);
+        OutputRequest wanted = request.getFollow() ? existing.following() : existing;
+        try (MergedOutput<LogLine> output =
+                new MergedOutput<>(line -> Times.of(line.getTimestamp()), LogLine::getSerializedSize)) {
+            output.start(
+                    sources(request).stream().<MergedOutput.Reader<LogLine>>map(
+                            source -> lane -> read(source, wanted, lane::add)).toList(),
+                    !request.getFollow());
+            output.deliverAll(sink::send);
         }
     }
 
@@ -114,13 +92,13 @@ final class TaskLogReader {
         }
     }
 
-    private void read(TaskHandle handle, boolean follow, int tail) throws StatusException, InterruptedException {
+    private void read(TaskHandle handle, OutputRequest request, Predicate<LogLine> lines)
+            throws StatusException, InterruptedException {
         String taskId = handle.taskId();
-        OutputRequest all = OutputRequest.ALL.last(tail);
         try {
             new OutputReading(executors, handle,
-                    line -> sink.send(TaskLogsService.line(line).setTaskId(taskId).setNodeId(nodeId).build()))
-                    .read(follow ? all.following() : all);
+                    line -> lines.test(TaskLogsService.line(line).setTaskId(taskId).setNodeId(nodeId).build()))
+                    .read(request);
         } catch (ExecutorException e) {
             throw Status.UNAVAILABLE
                     .withDescription("task " + taskId + ": its output cannot be read: " + e.getMessage())
