@@ -128,6 +128,12 @@ public final class Browser implements AutoCloseable {
         });
     }
 
+    Browser awaitLog(String pattern) {
+        return await("the log matches " + pattern,
+                () -> script("return document.querySelector('[role=log]')?.innerText ?? ''").getAsString()
+                        .matches(pattern));
+    }
+
     public boolean hasButton(String name) {
         return !script(FIND, "button", name).isJsonNull();
     }

@@ -1,7 +1,6 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Distribution;
@@ -66,7 +65,8 @@ class DashboardLogsIT {
     }
 
     private static void awaitOutput(String line, String pattern) {
-        Awaitility.await().atMost(Node.SOON).untilAsserted(() -> assertThat(osmia(line).out()).containsPattern(pattern));
+        Awaitility.await().atMost(Node.SOON)
+                .untilAsserted(() -> assertThat(osmia(line).out()).containsPattern(pattern));
     }
 
     private static List<String> download() throws IOException {
@@ -94,9 +94,8 @@ class DashboardLogsIT {
                 last -> assertThat(last.err()).contains("two"));
         assertThat(osmia("service logs --since " + three + " talk").out()).doesNotContain("one").contains("three");
         assertThat(osmia("service logs --tail 0 talk").out()).isEmpty();
-        assertThat(browser.go("/services/talk/logs?until=" + after).await("three").text())
-                .containsSubsequence(" one", "two", "three").doesNotContain("four");
-        browser.go("/services/talk/logs?from=" + after).await("four").awaitGone("three");
+        browser.go("/services/talk/logs?until=" + after).awaitLog("(?s).*one.*two.*three\\s*");
+        browser.go("/services/talk/logs?from=" + after).awaitLog("(?s)(?!.*three).*four\\s*");
         assertThat(browser.errors()).isEmpty();
     }
 
@@ -116,7 +115,8 @@ class DashboardLogsIT {
 
     @Test
     void aHugeLineIsCutInTheExplanationOfATask() {
-        create("--name huge --restart-condition none", "head -c 40000000 /dev/zero | tr '\\0' x; echo; echo fatal; exit 1");
+        create("--name huge --restart-condition none",
+                "head -c 40000000 /dev/zero | tr '\\0' x; echo; echo fatal; exit 1");
         awaitOutput("task why huge.1", "fatal");
 
         assertThat(osmia("task why huge.1").out()).contains("x [...]").hasSizeLessThan(30_000);
@@ -140,9 +140,10 @@ class DashboardLogsIT {
     void aDownloadHasAllLinesInOrderAndSaysThatANodeIsDown() throws Exception {
         Node third = cluster.joinWorker("w2");
         cluster.awaitAllReady();
-        create("--name many --mode global", "for i in 0 1 2 3 4 5 6 7; do seq 5000; sleep 0.1; done; echo done; exec sleep 1000");
+        create("--name many --mode global",
+                "for i in 0 1 2 3 4 5 6 7; do seq 5000; sleep 0.1; done; echo done; exec sleep 1000");
         awaitOutput("service logs --tail 1 many", "(?s)done.*done.*done");
-        browser.go("/services/many/logs").await("done");
+        browser.go("/services/many/logs").awaitLog("(?s).*done\\s*");
 
         assertThat(download().stream().map(line -> Instant.parse(line.split(" ", 2)[0])).toList()).hasSize(120_003)
                 .isSorted();

@@ -11,6 +11,7 @@ import io.osmia.itests.harness.Tmux;
 import io.osmia.model.Restarts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Map;
@@ -63,6 +64,11 @@ class FirstFailureIT {
             browser.go("/services/" + node.tasks().getFirst().getServiceId() + "/logs?from="
                     + LocalDateTime.now(ZoneId.systemDefault()).withNano(0))
                     .awaitGone("quota").await("lock is held");
+            Instant quota = node.cli("service", "logs", "-t", "report").err().lines().findFirst()
+                    .map(line -> Instant.parse(line.split(" ", 2)[0])).orElseThrow();
+            browser.go("/services/report/logs?until="
+                    + LocalDateTime.ofInstant(quota, ZoneId.systemDefault()).withNano(0).plusSeconds(1))
+                    .awaitLog("(?s).*writing report.*quota exceeded\\s*");
             assertThat(browser.errors()).isEmpty();
         }
     }
