@@ -220,12 +220,14 @@ final class Doctor {
             Instant until = certificate.get().getNotAfter().toInstant();
             if (now.isBefore(from) || now.isAfter(until)) {
                 findings.add(
-                        new Finding("clock", "it is " + now + " here, and the node's certificate is valid from " + from
-                                + " until " + until, remedy));
+                        new Finding("clock",
+                                "the time is " + now + " here, and the node's certificate is valid from " + from
+                                        + " until " + until,
+                                remedy));
             }
         }
         if (synchronised().equals("no")) {
-            findings.add(new Finding("clock", "it is not synchronised with a time server", remedy));
+            findings.add(new Finding("clock", "the clock is not synchronised with a time server", remedy));
         }
     }
 
@@ -294,7 +296,7 @@ final class Doctor {
     private void checkJava() throws IOException {
         if (RunningNode.of(stateDir).flatMap(node -> node.process().info().command()).orElse("")
                 .endsWith(" (deleted)")) {
-            findings.add(new Finding("java", "Java was updated, and the node still runs with the former one",
+            findings.add(new Finding("java", "Java was updated, and the node still runs with the previous version",
                     "systemctl restart osmia"));
         }
     }

@@ -60,7 +60,7 @@ final class Join {
                 requireSameCluster(token(env));
             } else if (command.init && FLAGS.get("OSMIA_FLAGS").contains("--join-addr")) {
                 throw new UsageException(
-                        "this node has joined a cluster; nothing was changed. 'osmia node leave' takes it out");
+                        "this node has joined a cluster; nothing was changed. 'osmia node leave' leaves that cluster");
             }
             unit.start();
             awaitReady();
@@ -137,8 +137,8 @@ final class Join {
             boolean hasFailed = unit.hasFailed();
             if (hasFailed || isLate()) {
                 throw new UsageException(
-                        (hasFailed ? "the node has ended: " : lateness()) + unit.lastMessages()
-                                + " ('journalctl -u osmia' and 'osmia node doctor' tell more)");
+                        (hasFailed ? "the node has exited: " : lateness()) + unit.lastMessages()
+                                + " ('journalctl -u osmia' and 'osmia node doctor' show details)");
             }
             Thread.sleep(POLL);
         }

@@ -47,7 +47,7 @@ final class Leave {
         if (!force && certificate.getSubjectX500Principal().getName().contains(MANAGER)) {
             throw new UsageException(
                     "node " + id + " is a manager; make it a worker first, with 'osmia node demote " + id
-                            + "' at a manager. --force leaves all the same, and its cluster may lose its quorum. It deletes this"
+                            + "' at a manager. --force leaves anyway, and its cluster may lose its quorum. It deletes this"
                             + " manager's state and backups, which may be the last ones: copy " + stateDir + " first");
         }
         Optional<RunningNode> running = RunningNode.of(stateDir);

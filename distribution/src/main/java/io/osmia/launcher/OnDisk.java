@@ -69,7 +69,8 @@ public final class OnDisk {
             case OfflineCommand.Report report -> new Report(home, stateDir).write(Path.of(report.file), out);
             case OfflineCommand.LogLevel change when !NodeDiagnosis.LEVELS.contains(change.level) ->
                 throw new UsageException(
-                        "'" + change.level + "' is no level; there are " + String.join(", ", NodeDiagnosis.LEVELS));
+                        "'" + change.level + "' is not a log level; valid levels: "
+                                + String.join(", ", NodeDiagnosis.LEVELS));
             case OfflineCommand.LogLevel change -> out.println(NodeDiagnosis.ask(stateDir, change.level));
             case OfflineCommand.Doctor doctor -> {
                 return new Doctor(home, stateDir, out).run(doctor) ? 0 : REFUSED;

@@ -90,7 +90,7 @@ final class Protection {
 
     private Optional<Finding> memory() {
         if (group.unit().number("memory.min") == 0) {
-            return Optional.of(new Finding(SUBJECT, "tasks can push the node's code out of the memory",
+            return Optional.of(new Finding(SUBJECT, "tasks can evict the node's code from the page cache",
                     setting("MemoryMin=256M")));
         }
         for (ControlGroup above = group.unit().parent(); !above.isTop(); above = above.parent()) {

@@ -35,7 +35,7 @@ final class Recover {
             print(OfflineRecovery.inspect(stateDir, keys));
         } else if (repairs.isEmpty()) {
             throw new UsageException(
-                    "found nothing to repair; it needs --dry-run to tell what --force-new-cluster would keep");
+                    "found nothing to repair; add --dry-run to see what --force-new-cluster would keep");
         } else {
             out.println("start the node as usual");
         }
@@ -51,6 +51,6 @@ final class Recover {
         });
         out.println("nothing was changed; to continue as the only manager:");
         out.println("  osmia node --force-new-cluster --state-dir " + stateDir);
-        out.println("never while the other managers still run: both clusters would have the same id");
+        out.println("never do this while the other managers are still running: both clusters would have the same id");
     }
 }

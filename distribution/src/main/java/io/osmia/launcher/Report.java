@@ -66,7 +66,7 @@ final class Report {
         } catch (IOException e) {
             throw new UsageException("cannot write " + file + ": " + e.getClass().getSimpleName());
         }
-        out.println("wrote " + file + "; it has names and addresses, so read it before you pass it on");
+        out.println("wrote " + file + "; it contains names and addresses, so review it before you share it");
     }
 
     private void collect() throws InterruptedException {

@@ -79,9 +79,10 @@ final class Restore {
         if (node.locked()) {
             out.println("and the unlock key from the time of the backup;");
         }
-        out.println("then remove the nodes that are gone for good: osmia node rm --force NODE");
+        out.println("then remove the nodes that are permanently gone: osmia node rm --force NODE");
         if (given.rehearsal) {
-            out.println("it is a rehearsal: it writes no backup, sends no alert and orders no certificate");
+            out.println(
+                    "this is a rehearsal: the cluster writes no backups, sends no alerts and orders no certificates");
         }
     }
 

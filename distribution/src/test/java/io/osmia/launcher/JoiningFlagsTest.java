@@ -132,7 +132,7 @@ class JoiningFlagsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "7d", "-1h", "5", "1m1h", "PT1H"})
     void aGraceThatIsNoTimeIsRefused(String time) {
-        refuses("--expired-grace is a time such as 168h", Map.of(), "--expired-grace=" + time);
+        refuses("--expired-grace must be a duration such as 168h", Map.of(), "--expired-grace=" + time);
     }
 
     @Test

@@ -72,7 +72,7 @@ class NodeCommandLineTest {
                 .isEqualTo(Map.of("osmia.process.enabled", "true", "osmia.stop.tasks", "true"));
         assertThat(Keys.of(parse("--allow-host-processes=false")))
                 .isEqualTo(Map.of("osmia.process.enabled", "false"));
-        refuses("--allow-host-processes is true or false, not 'yes'", "--allow-host-processes=yes");
+        refuses("--allow-host-processes must be true or false, not 'yes'", "--allow-host-processes=yes");
     }
 
     @ParameterizedTest
@@ -135,8 +135,8 @@ class NodeCommandLineTest {
 
     @Test
     void choicesAreNamed() throws UsageException {
-        refuses("--availability is one of active, pause, drain, not 'Active'", "--availability", "Active");
-        refuses("--log-level is one of error, warn, info, debug, not 'all'", "--log-level=all");
+        refuses("--availability must be one of active, pause, drain, not 'Active'", "--availability", "Active");
+        refuses("--log-level must be one of error, warn, info, debug, not 'all'", "--log-level=all");
         assertThat(Keys.of(parse("--availability", "drain", "--log-level=debug")))
                 .isEqualTo(Map.of("osmia.availability", "drain", "osmia.log.level", "debug"));
     }

@@ -110,13 +110,13 @@ class RestoreTest {
     void whatIsNoWholeBackupTouchesNothing() throws IOException {
         byte[] whole = Files.readAllBytes(backup);
         assertThat(restore(folder.resolve("none"))).isEqualTo(1);
-        refused("none: is not there");
+        refused("none: does not exist");
         Files.write(backup, Arrays.copyOf(whole, whole.length - 7));
         assertThat(restore(backup)).isEqualTo(1);
-        refused("damaged or cut off");
+        refused("damaged or truncated");
         Files.write(backup, Arrays.copyOf(whole, 6));
         assertThat(restore(backup)).isEqualTo(1);
-        refused("no backup of a cluster, or is cut off");
+        refused("not a backup of a cluster, or is truncated");
         whole[7] = FeatureLevel.CURRENT + 1;
         Files.write(backup, whole);
         assertThat(restore(backup)).isEqualTo(1);
@@ -131,7 +131,7 @@ class RestoreTest {
         assertThat(said()).contains("holds no raft state");
         assertThat(restore(backup)).as(said()).isZero();
         assertThat(run("cluster", "recover", "--state-dir", state.toString())).isEqualTo(1);
-        assertThat(said()).contains("needs --dry-run").contains("--force-new-cluster");
+        assertThat(said()).contains("add --dry-run").contains("--force-new-cluster");
         assertThat(run("cluster", "recover", "--dry-run", "--force", "--state-dir", state.toString())).isEqualTo(1);
         try (StateDirectory held = StateDirectory.open(state)) {
             assertThat(recover()).isEqualTo(1);

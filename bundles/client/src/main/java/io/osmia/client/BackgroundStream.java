@@ -82,7 +82,7 @@ final class BackgroundStream<T> implements Spliterator<T> {
 
     private static RuntimeException interrupted() {
         Thread.currentThread().interrupt();
-        return Status.CANCELLED.withDescription("the waiting was interrupted").asRuntimeException();
+        return Status.CANCELLED.withDescription("the wait was interrupted").asRuntimeException();
     }
 
     private void close() {

@@ -151,7 +151,7 @@ public class Catalog<T> {
             throw status.asRuntimeException(Status.trailersFromThrowable(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw Status.CANCELLED.withDescription("the waiting was interrupted").withCause(e).asRuntimeException();
+            throw Status.CANCELLED.withDescription("the wait was interrupted").withCause(e).asRuntimeException();
         }
     }
 }

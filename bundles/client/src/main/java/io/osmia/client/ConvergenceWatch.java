@@ -109,7 +109,7 @@ public final class ConvergenceWatch implements AutoCloseable {
             throw e.getStatus().asRuntimeException(e.getTrailers());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw Status.CANCELLED.withDescription("the waiting was interrupted").withCause(e).asRuntimeException();
+            throw Status.CANCELLED.withDescription("the wait was interrupted").withCause(e).asRuntimeException();
         }
     }
 

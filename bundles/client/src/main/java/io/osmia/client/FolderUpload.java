@@ -29,7 +29,7 @@ final class FolderUpload extends SimpleFileVisitor<Path> {
     static DeployStackRequest.Builder read(Path folder, List<String> parts) throws IOException {
         FolderUpload upload = new FolderUpload(folder.toRealPath());
         if (!Files.isDirectory(upload.root)) {
-            throw new IOException(folder + " is no folder; name the folder that has the Compose file");
+            throw new IOException(folder + " is not a folder; name the folder that has the Compose file");
         }
         for (String part : parts) {
             Path start = upload.root.resolve(part).normalize();

@@ -34,9 +34,9 @@ public final class NotConvergedException extends RuntimeException {
             case PAUSED -> "its update has paused: " + state.getUpdateStatus().getMessage();
             case ROLLED_BACK -> "its update was rolled back: " + state.getUpdateStatus().getMessage();
             case AWAITING_PROMOTION -> "its update waits for promotion";
-            case ENDED -> "its tasks have ended, and the restart policy starts no others";
+            case ENDED -> "its tasks have exited, and the restart policy does not restart them";
             case TIMED_OUT, CONVERGED ->
-                "the time is over, and " + state.getDone() + " of " + state.getDesired() + " tasks are ready";
+                "timed out; " + state.getDone() + " of " + state.getDesired() + " tasks are ready";
         };
         return "service " + state.getServiceName() + " has not converged: " + why + state.getWaitingList().stream()
                 .limit(TASKS_IN_MESSAGE).map(NotConvergedException::describe).collect(Collectors.joining());

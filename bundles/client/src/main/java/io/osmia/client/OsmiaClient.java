@@ -267,7 +267,7 @@ public final class OsmiaClient implements AutoCloseable {
     public void sleep(Duration time) {
         sleep.accept(time);
         if (Thread.currentThread().isInterrupted() || Context.current().isCancelled()) {
-            throw Status.CANCELLED.withDescription("the waiting was interrupted").asRuntimeException();
+            throw Status.CANCELLED.withDescription("the wait was interrupted").asRuntimeException();
         }
     }
 

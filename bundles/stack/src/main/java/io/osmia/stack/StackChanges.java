@@ -49,7 +49,8 @@ public record StackChanges(List<StackChange> changes, List<String> mounts, Runna
     public StackChanges keepingData(OsmiaClient client, String consent) {
         List<String> otherData = new DataChanges(changes).inCluster(client);
         if (!otherData.isEmpty()) {
-            throw new StackException(otherData.stream().map(line -> line + "; if that is meant, " + consent).toList());
+            throw new StackException(
+                    otherData.stream().map(line -> line + "; if that is intended, " + consent).toList());
         }
         return this;
     }

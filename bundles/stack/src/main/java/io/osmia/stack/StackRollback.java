@@ -58,7 +58,7 @@ public final class StackRollback {
         if (olderThanItsHistory) {
             return 0;
         }
-        throw new StackException("stack " + stack + " has no earlier revision that ran; see 'osmia stack history "
+        throw new StackException("stack " + stack + " has no earlier working revision; see 'osmia stack history "
                 + stack + "', and name one with --to");
     }
 

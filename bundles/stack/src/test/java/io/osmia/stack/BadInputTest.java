@@ -80,7 +80,7 @@ class BadInputTest {
             enviroment: [A=b]                          | unknown key 'enviroment' in 'web'; did you mean 'environment'?
             replicas: 2                                | it belongs below services.NAME.deploy
             image: redis                               | the key 'image' is already in line 3
-            deploy: {replicas: two}                    | 'replicas' is a whole number
+            deploy: {replicas: two}                    | 'replicas' must be a whole number
             deploy: {mode: global, replicas: 1}        | remove 'replicas'
             deploy: {restart_policy: {condition: always}} | one of none, on-failure, any, not 'always'
             deploy: {resources: {limits: {memory: 1,5g}}} | unknown key '5g'
@@ -88,12 +88,12 @@ class BadInputTest {
             stop_grace_period: 10                      | invalid duration '10'
             read_only: maybe                           | true or false, not 'maybe'
             ports: 80:80                               | 'ports' needs a list
-            ports: ['[::1]:80:80']                     | '[::1]' is no IPv4 address or subnet
-            ports: [{target: 80, host_ip: localhost}]  | 'localhost' is no IPv4 address or subnet
+            ports: ['[::1]:80:80']                     | '[::1]' is not an IPv4 address or subnet
+            ports: [{target: 80, host_ip: localhost}]  | 'localhost' is not an IPv4 address or subnet
             ports: ['80:99999']                        | not a number from 1 to 65535
             ports: ['1-65535:1-65535']                 | more than 20000 ports
-            environment: [A: b]                        | put a text that contains ': '
-            command: echo a: b                         | put a text that contains ': ' in quotes
+            environment: [A: b]                        | put a string that contains ': '
+            command: echo a: b                         | put a string that contains ': ' in quotes
             command: echo "open                        | the quote " is not closed
             hostname: {{.Node.Hostname}}               | begins with '{{' in quotes
             hostname: *.example.org                    | begins with '*' in quotes
@@ -103,11 +103,11 @@ class BadInputTest {
             volumes: [data:/data]                      | 'data' is not defined; add it to the top-level 'volumes'
             volumes: ['/a:b']                          | has to be an absolute path
             volumes: [{type: image, source: a, target: /a, image: {subpath: b}}] | a service cannot mount an image
-            configs: [{source: a, mode: '288'}]        | 'mode' is an octal number
+            configs: [{source: a, mode: '288'}]        | 'mode' must be an octal number
             networks: [back]                           | 'back' is not defined
             env_file: none.env                         | there is no file none.env
             healthcheck: {test: [curl, localhost]}     | begins with CMD
-            extends: web                               | leads in a circle
+            extends: web                               | forms a cycle
             """)
     void aMistakeIsNamedWithFileLineAndCause(String line, String cause) {
         assertThat(folder.problems(StackFolder.service(line))).startsWith("a.yml, line 4: ").contains(cause);
@@ -152,7 +152,7 @@ class BadInputTest {
                 """));
 
         assertThat(folder.warnings).containsExactly(
-                "a.yml, line 9: without effect in a cluster: app_protocol (line 9), the mount option z (line 10), the unused 'unused' (line 12)",
+                "a.yml, line 9: these keys have no effect in a cluster: app_protocol (line 9), the mount option z (line 10), the unused 'unused' (line 12)",
                 "a.yml, line 3: ignored, or not read as Compose reads it: privileged (line 3), restart: no (line 8);"
                         + " if this file is written for Compose, use --compose");
     }

@@ -134,13 +134,13 @@ class ComposeModeTest {
         folder.write("part/b.yml", "services: {db: {image: 'db:$TAG'}}");
 
         assertThat(folder.problems("include: [part/b.yml]")).contains("image: db:2");
-        assertThat(folder.problems("include: [a.yml]")).startsWith("a.yml, line 1: 'include' leads in a circle");
+        assertThat(folder.problems("include: [a.yml]")).startsWith("a.yml, line 1: 'include' forms a cycle");
     }
 
     @Test
     void aLargeFileThatIncludesItselfIsRefusedByItsSize() {
         String file = "include: [a.yml]\n" + StackFolder.service("command: [" + "a,".repeat(115_000) + "]");
-        assertThat(folder.problems(file)).contains("leads in a circle", "8 MiB");
+        assertThat(folder.problems(file)).contains("forms a cycle", "8 MiB");
     }
 
     @Test

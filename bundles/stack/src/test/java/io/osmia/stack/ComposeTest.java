@@ -139,7 +139,7 @@ class ComposeTest {
     void aServiceWithProfilesNeedsOneOfThem() {
         Path file = folder.write("a.yml", StackFolder.service("") + "  debug: {image: alpine, profiles: [tools]}");
         assertThat(folder.read(file).services()).hasSize(1);
-        assertThat(folder.warnings).singleElement().asString().contains("service debug is left out");
+        assertThat(folder.warnings).singleElement().asString().contains("service debug is skipped");
 
         folder.environment.put("COMPOSE_PROFILES", "other,tools");
         assertThat(folder.read(file).services()).hasSize(2);

@@ -243,7 +243,7 @@ class MountPlacesTest {
         enter("laptop");
         assertThat(mount("./db:/a")).contains("was in /shop/db on n1, and that project is gone");
         enter("moved");
-        assertThat(mount("./db:/a")).contains("has files in /moved/db on n1", "were in /shop/db",
+        assertThat(mount("./db:/a")).contains("has files in /moved/db on n1", "was in /shop/db",
                 "config rm osmia.s_folder-db'");
         places.remove("osmia.s_folder-db");
         assertThat(mount("./db:/a")).endsWith("/moved/db, found on n1");
@@ -258,7 +258,7 @@ class MountPlacesTest {
 
         first = PathState::of;
         enter("shop");
-        assertThat(mount("./db:/a")).contains("has files in /shop/db on n1", "were in the volume s_folder-db");
+        assertThat(mount("./db:/a")).contains("has files in /shop/db on n1", "was in the volume s_folder-db");
         places.remove("s_folder-db");
         assertThat(mount("./db:/a")).endsWith("/shop/db, found on n1");
     }
@@ -344,10 +344,10 @@ class MountPlacesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ./none:/a:ro          | ./none has no files, so tasks see an empty folder
+            ./none:/a:ro          | ./none is empty, so tasks see an empty folder
             ./db:/a:ro, ./db/b:/b | does not show the files that tasks write below it
-            ./new:/etc/app        | after 'osmia config rm s_folder-new' they take its place
-            ./conf:/etc/app       | takes the place of s_folder-new
+            ./new:/etc/app        | after 'osmia config rm s_folder-new' they replace the volume
+            ./conf:/etc/app       | replaces s_folder-new
             """)
     void filesThatTasksWillNotSeeEarnAWarning(String mounts, String warning) {
         first = _ -> NOTHING;
@@ -364,7 +364,7 @@ class MountPlacesTest {
         mount("./db:/a");
         mount("./other:/a");
 
-        assertThat(warnings).singleElement().asString().contains("./other is new, and takes the place of");
+        assertThat(warnings).singleElement().asString().contains("./other is new, and replaces");
     }
 
     @Test

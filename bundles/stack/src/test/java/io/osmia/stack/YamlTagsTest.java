@@ -89,6 +89,6 @@ class YamlTagsTest {
     @ValueSource(strings = {"!s3cret", "!!s3cret", "! true"})
     void anotherTagIsTakenForATextWithoutItsQuotes(String written) {
         assertThat(folder.problems(StackFolder.service("user: " + written)))
-                .isEqualTo("a.yml, line 4: this tag is not known; put a text that begins with '!' in quotes");
+                .isEqualTo("a.yml, line 4: this tag is not known; put a string that begins with '!' in quotes");
     }
 }

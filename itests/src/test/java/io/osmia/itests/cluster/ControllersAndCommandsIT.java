@@ -234,6 +234,6 @@ class ControllersAndCommandsIT {
         out("plugin", "set", "scripted", "mode=hang");
         soon(() -> assertThat(first.cli("status").out()).contains("the script says hang"));
         out("plugin", "set", "scripted", "mode=after");
-        soon(() -> assertThat(first.cli("status").out()).contains("the script says after", "does not end"));
+        soon(() -> assertThat(first.cli("status").out()).contains("the script says after", "does not stop"));
     }
 }

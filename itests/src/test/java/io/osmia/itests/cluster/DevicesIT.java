@@ -68,7 +68,7 @@ class DevicesIT {
                     "host access not allowed (privileged) by the executor's setting 'allow' on 1 node");
             assertThat(manager.cli("task", "why", task).out()).contains("host access not allowed (privileged)");
             assertThat(create("file", "--device /etc/shadow", "true").err())
-                    .contains("'/etc/shadow' is no device below /dev");
+                    .contains("'/etc/shadow' is not a device below /dev");
         }
     }
 

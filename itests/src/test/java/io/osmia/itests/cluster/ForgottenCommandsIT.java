@@ -66,7 +66,7 @@ class ForgottenCommandsIT {
             awaitOutput("events", "meanwhile");
             awaitOutput("logs", "second");
             assertThat(wait.onExit().thenApply(Process::exitValue)).succeedsWithin(Node.SOON).isEqualTo(0);
-            awaitOutput("exec", "went away");
+            awaitOutput("exec", "disconnected while");
             assertThat(exec.waitFor()).isNotZero();
             assertThat(manager.logText()).doesNotContain("is DOWN");
         }

@@ -253,7 +253,7 @@ class GuardsIT {
         try {
             Iterator<WatchMessage> watch = watch(channel, "secret");
             assertThat(node.cli("cluster", "update", "--rotate-ca").code()).isZero();
-            assertThatThrownBy(watch::next).hasMessageContaining("ended with a rotation of the root");
+            assertThatThrownBy(watch::next).hasMessageContaining("became invalid when the root CA was rotated");
         } finally {
             channel.shutdownNow();
         }

@@ -225,7 +225,7 @@ class JoinIT {
             assertThat(late.awaitEnd(Node.SOON)).isNotZero();
             assertThat(late.logText())
                     .containsPattern("not valid before .* UTC, and it is currently .* UTC here: check the clocks")
-                    .doesNotContain("another cluster");
+                    .doesNotContain("another cluster", "different cluster");
             manager.awaitLog("no TLS with 127.0.0.1: (bad_certificate) Received fatal alert");
         }
     }

@@ -166,7 +166,7 @@ class LoginIT {
         JWTClaimsSet.Builder anna = claims().audience("realm").subject("anna");
 
         assertThat(login(signed(anna.claim("realm_access", Map.of("roles", List.of("old"))))).err())
-                .contains("give no role");
+                .contains("match no role");
         assertThat(login(signed(anna.claim("realm_access", Map.of("roles", List.of("a", "shop"))))).out())
                 .contains("as deployer of shop");
         assertThat(administer("audit")).containsPattern("anna\\..*ExchangeToken");
@@ -205,7 +205,7 @@ class LoginIT {
                 "Invalid signature",
                 signed(claims().audience("other")), "aud",
                 signed(claims().issuer(issuer + "/other")), "is not trusted",
-                signed(claims().subject("repo:blog:push")), "give no role");
+                signed(claims().subject("repo:blog:push")), "match no role");
 
         for (Map.Entry<String, String> token : reasons.entrySet()) {
             assertThat(login(token.getKey()).err()).contains("the token is refused: ", token.getValue());

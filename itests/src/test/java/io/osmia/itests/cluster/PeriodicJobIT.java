@@ -40,7 +40,7 @@ class PeriodicJobIT {
             cluster.joinManager("m3");
             Distribution.Result refused =
                     other.cli("service", "create", "--name", "never", "--schedule", "0 0 30 2 *", "osmia/host", "true");
-            assertThat(refused.err()).contains("osmia.schedule='0 0 30 2 *': no year has this date");
+            assertThat(refused.err()).contains("osmia.schedule='0 0 30 2 *': this date");
             String id = other.cli("service", "create", "--name", "tick", "--schedule", "@every 2s",
                     "--constraint", "node.id!=" + leader.id().orElseThrow(),
                     "osmia/host", "true").out().strip();

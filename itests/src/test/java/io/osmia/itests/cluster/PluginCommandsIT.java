@@ -40,7 +40,7 @@ class PluginCommandsIT {
             assertThat(version(node)).isEqualTo(former);
             prints(node,
                     "executor process 1.0.1 is active in place of " + former + "; 5 workloads were handed over, none"
-                            + " was touched",
+                            + " was restarted",
                     "update", second);
             prints(node, "executor process 1.0.2 is active in place of 1.0.1", "update", version("1.0.2").toString());
             assertThat(node.cli("plugin", "inspect", "process").out()).contains("1.0.2").contains("Former Version");
@@ -52,7 +52,7 @@ class PluginCommandsIT {
             refuses(node, "plugin nobody not found", "rollback", "nobody");
             refuses(node, "is installed already", "install", second);
             Path torn = Files.write(dir.resolve("torn.jar"), new byte[100]);
-            refuses(node, "not a whole jar", "update", torn.toString());
+            refuses(node, "not a complete jar", "update", torn.toString());
 
             assertThat(node.cli("cluster", "update", "--label-add", "osmia.plugins.signed=true").code()).isZero();
             refuses(node, "plugins must be signed in this cluster", "update", second);

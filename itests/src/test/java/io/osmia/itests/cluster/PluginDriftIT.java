@@ -62,7 +62,8 @@ class PluginDriftIT {
         assertThat(tiers.osmia("plugin update " + tiers.jar("class"))).contains("1 of 3 managers", "--all");
         tiers.label("class");
         tiers.awaitTrueStatus();
-        assertThat(tiers.osmia("cluster what-if --down m3")).contains("The managers differ");
+        assertThat(tiers.osmia("cluster what-if --down m3"))
+                .contains("The managers have different versions of the plugin");
 
         tiers.leadBy(tiers.cluster.node("m2"));
         tiers.awaitTrueStatus();
@@ -135,7 +136,7 @@ class PluginDriftIT {
         assertThat(tiers.osmia("plugin rollback --all process")).doesNotContain("9.0.0");
 
         tiers.osmia("plugin update --node m1 " + executor("1.1.0"));
-        assertThat(followAdvice("plugin-outdated")).contains("1.1.0 hides the shipped", "on m1");
+        assertThat(followAdvice("plugin-outdated")).contains("1.1.0 overrides the shipped", "on m1");
     }
 
     private static Path executor(String version) throws IOException {

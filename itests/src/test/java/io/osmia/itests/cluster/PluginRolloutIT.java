@@ -170,9 +170,9 @@ class PluginRolloutIT {
         prints("node-3: executor process 2.1.0 would be active in place of " + shipped
                 + "; 2 workloads would be handed over", "update", "--all", "--dry-run", next.toString());
         prints("node-2: executor process 2.1.0 is active in place of " + shipped
-                + "; 2 workloads were handed over, none was touched", "update", "--node", "node-2", next.toString());
+                + "; 2 workloads were handed over, none was restarted", "update", "--node", "node-2", next.toString());
         assertThat(versions("process")).isEqualTo(Map.of("node-1", shipped, "node-2", "2.1.0", "node-3", shipped));
-        prints("node-2: this jar is active there already",
+        prints("node-2: this jar is already active there",
                 "update", "--all", "--parallelism", "3", next.toString());
         assertThat(second.cli("plugin", "inspect", "--node", "node-3", "process").out()).contains("2.1.0");
         for (String engine : List.of("docker", "podman")) {
@@ -200,8 +200,8 @@ class PluginRolloutIT {
         assertThat(stopped.out()).startsWith("node-1: executor acme 2.0.0 is active in place of 1.1.0");
         assertThat(stopped.err())
                 .contains("node node-2: plugin acme 2.0.0 is refused: it recovers handles of version 2, and task ")
-                .contains("stopped there, not touched: node-3; done: node-1; "
-                        + "'osmia plugin rollback --all --version 2.0.0 acme' takes it back");
+                .contains("stopped there, not changed: node-3; done: node-1; "
+                        + "'osmia plugin rollback --all --version 2.0.0 acme' rolls it back");
         assertThat(versions("acme")).isEqualTo(Map.of("node-1", "2.0.0", "node-2", "1.1.0", "node-3", "1.1.0"));
         prints("node-1: executor acme 1.1.0 is active in place of 2.0.0", "rollback", "--all", "--version", "2.0.0",
                 "acme");
@@ -227,9 +227,9 @@ class PluginRolloutIT {
         CompletableFuture<Distribution.Result> spins = InParallel.call(() -> type("update", "--node", "node-3",
                 broken("spins", Map.of("Service-Component", "OSGI-INF/spins.xml"), SpinningExecutor.class)));
         byte[] whole = Files.readAllBytes(PluginJars.shipped(PROCESS));
-        refuses("node node-1: the jar is refused: it is not a whole jar", "update", "--all",
+        refuses("node node-1: the jar is refused: it is not a complete jar", "update", "--all",
                 write("torn.jar", Arrays.copyOf(whole, whole.length / 2)).toString());
-        refuses("it was written for version [2.0.0,3.0.0) of the plugin SPI", "update", "--node", "node-1",
+        refuses("the plugin requires version [2.0.0,3.0.0) of the plugin SPI", "update", "--node", "node-1",
                 broken("major", Map.of("Osmia-Spi", "[2.0,3)"), ThrowingActivator.class));
         refuses("it does not start: ", "update", "--node", "node-1",
                 broken("throws", Map.of("Bundle-Activator", ThrowingActivator.class.getName()),
@@ -267,7 +267,7 @@ class PluginRolloutIT {
         awaitEverywhere("process", "2.2.0");
         assertThat(type("inspect", "--node", "node-3", "process").out()).contains("2.2.0");
         awaitEverywhere("acme", "1.1.0");
-        prints("node-3: this jar is active there already", "update", "--all", jar);
+        prints("node-3: this jar is already active there", "update", "--all", jar);
         awaitRunning(cluster, TASKS + 1);
     }
 

@@ -44,16 +44,16 @@ class PrioritiesIT {
 
             operator.runs("service update db --priority 100");
             String plan = manager.cli("cluster", "what-if", "--down", "gamma").out();
-            assertThat(plan).containsPattern("batch.. on .* gives way to db.1")
-                    .containsPattern("db.1 on .* takes the room of batch").contains("insufficient resources");
-            assertThat(manager.cli("cluster", "what-if", "--any-one-down").out()).contains("gives way to db.1");
+            assertThat(plan).containsPattern("batch.. on .* is preempted by db.1")
+                    .containsPattern("db.1 on .* preempts batch").contains("insufficient resources");
+            assertThat(manager.cli("cluster", "what-if", "--any-one-down").out()).contains("is preempted by db.1");
             assertThat(manager.running()).extracting(Task::getId)
                     .hasSameElementsAs(before.stream().map(Task::getId).toList());
 
             dying.kill();
             operator.awaits("node ls", "(?i)gamma.* DOWN");
             Instant down = Times.of(cluster.object(dying).orElseThrow().getMeta().getUpdatedAt());
-            operator.awaits("task why db.1", "(?s)RUNNING .*Priority: it takes the room of batch");
+            operator.awaits("task why db.1", "(?s)RUNNING .*Priority: it preempts batch");
 
             Task db = manager.running().stream().filter(task -> !Displacement.awaitedIds(task).isEmpty()).findFirst()
                     .orElseThrow();
@@ -63,7 +63,7 @@ class PrioritiesIT {
             Task victim = manager.tasks().stream().filter(Displacement::isVictim).findFirst().orElseThrow();
             assertThat(plan).contains(Displacement.name(victim) + " on ");
             assertThat(operator.runs("task why " + victim.getId())).contains("SHUTDOWN",
-                    "Priority: it gives way to db.1");
+                    "Priority: it is preempted by db.1");
             System.out.println(plan + operator.runs("task why db.1") + operator.runs("task why " + victim.getId())
                     + operator.runs("service ps batch -a"));
 

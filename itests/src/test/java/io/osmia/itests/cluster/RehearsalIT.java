@@ -46,7 +46,7 @@ class RehearsalIT {
             assertThat(Distribution
                     .osmia("cluster", "restore", "--rehearsal", "--state-dir", dir.resolve("drill").toString(),
                             dir.resolve("backup").toString())
-                    .out()).contains("it is a rehearsal");
+                    .out()).contains("this is a rehearsal");
             called.clear();
 
             Node drill = cluster.add("drill").start();

@@ -93,7 +93,7 @@ class RolesIT {
                     .as("no TLS at the raft port")
                     .isEqualTo(Status.Code.UNAVAILABLE);
         }
-        asked.awaitLog("was demoted, and shows its certificate from before");
+        asked.awaitLog("was demoted, and still presents its manager certificate");
     }
 
     private static Status refusal(Channel channel) {

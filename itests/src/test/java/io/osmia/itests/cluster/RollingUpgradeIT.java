@@ -85,7 +85,7 @@ class RollingUpgradeIT {
             worker.awaitLog(refusal);
             Awaitility.await().atMost(Node.SOON)
                     .untilAsserted(() -> assertThat(manager.cli("status").out())
-                            .containsIgnoringWhitespaces("The node is refused: " + refusal));
+                            .containsIgnoringWhitespaces("The leader rejects the node: " + refusal));
             cluster.newcomer("m2", cluster.tokens().getManager()).of(old).launch();
             cluster.node("m2").awaitLog("does not work with the leader's " + FeatureLevel.RELEASE);
 

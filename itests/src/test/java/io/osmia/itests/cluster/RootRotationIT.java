@@ -108,7 +108,7 @@ class RootRotationIT {
 
             expire(removed, root, Duration.ofDays(200));
             removed.launch();
-            first.awaitLog(removed.id().orElseThrow() + " is no member of the raft group");
+            first.awaitLog(removed.id().orElseThrow() + " is not a member of the raft group");
             assertThat(isValid(removed)).isFalse();
             assertThat(first.logText()).doesNotContain("check the clocks", "empty state directory");
         }

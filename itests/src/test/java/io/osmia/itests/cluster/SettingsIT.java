@@ -32,7 +32,7 @@ class SettingsIT {
             assertThat(processes).hasSize(1);
 
             Files.writeString(file, "enabled = yes\nmode = isolatd\n");
-            node.awaitLog(file + ": mode is one of plain, isolated, auto, not 'isolatd' (line 2)");
+            node.awaitLog(file + ": mode must be one of plain, isolated, auto, not 'isolatd' (line 2)");
             Files.writeString(file, "enabled = yes\nmode = plain\nlog.max.bytes = 1M\n");
             succeeds(node, "service", "scale", "s=2");
             node.awaitRunning(2, Node.SOON);

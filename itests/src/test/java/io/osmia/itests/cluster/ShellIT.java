@@ -197,7 +197,7 @@ class ShellIT {
         assertThat(ssh("operator", "audit").out())
                 .containsPattern("viewer@test +ssh +.*service rm +PERMISSION_DENIED")
                 .containsPattern("operator@test +ssh +Control.UpdateNode .* OK");
-        assertThat(node.logText()).containsPattern("let in as viewer, by the key .*viewer@test");
+        assertThat(node.logText()).containsPattern("logged in as viewer, by the key .*viewer@test");
     }
 
     @Test

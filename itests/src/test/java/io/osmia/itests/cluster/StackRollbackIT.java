@@ -122,7 +122,7 @@ class StackRollbackIT {
         deploy(0, "--wait", FILE.formatted("v1", "true"));
         Map<String, ServiceSpec> specs = specs();
         List<String> web = running("s_web");
-        assertThat(osmia(1, "stack rollback s").err()).contains("no earlier revision");
+        assertThat(osmia(1, "stack rollback s").err()).contains("no earlier working revision");
         assertThat(osmia(1, "stack rollback s --to 0").err()).contains("had no services");
 
         deploy(0, "--detach=true --no-atomic", FILE.formatted("v2", "false"));
@@ -134,7 +134,7 @@ class StackRollbackIT {
                 .containsSubsequence("s_web updated", "s_migrate updated");
         assertThat(specs()).isEqualTo(specs);
 
-        assertThat(deploy(5, "--atomic", FILE.formatted("v4", "false")).err()).contains("s_migrate", "was taken back");
+        assertThat(deploy(5, "--atomic", FILE.formatted("v4", "false")).err()).contains("s_migrate", "was rolled back");
         assertThat(specs()).isEqualTo(specs);
         assertThat(running("s_web")).hasSize(1).isEqualTo(web);
         assertThat(osmia(1, "stack rollback s --to 99").err()).contains("has no revision 99");
@@ -147,7 +147,7 @@ class StackRollbackIT {
         Files.createFile(schema);
 
         assertThat(deploy(5, "--atomic", FILE.formatted("v2", "false")).err())
-                .contains("was taken back; job s_migrate has not completed with its former spec");
+                .contains("was rolled back; job s_migrate has not completed with its previous spec");
     }
 
     @Test
@@ -156,7 +156,7 @@ class StackRollbackIT {
         deploy(0, "--atomic", FILE.formatted("v1", "true"));
         String slow = FILE.formatted("v2", "sleep 100000");
         assertThat(deploy(5, "--atomic --timeout 8s", slow).err())
-                .contains("s_migrate is taken back when it has ended");
+                .contains("s_migrate is rolled back when it has finished");
         List<String> migration = running("s_migrate");
 
         deploy(5, "--atomic --timeout 8s", slow);

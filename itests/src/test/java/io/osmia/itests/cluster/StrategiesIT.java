@@ -93,7 +93,7 @@ class StrategiesIT {
         operator.runs("team update shop --max-priority 5");
         operator.runs(create);
 
-        operator.awaits("task why shop_db.1", "RUNNING .*\nPriority: it takes the room of batch.1");
+        operator.awaits("task why shop_db.1", "RUNNING .*\nPriority: it preempts batch.1");
     }
 
     private String jar() throws IOException {

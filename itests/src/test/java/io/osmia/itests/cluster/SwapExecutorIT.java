@@ -136,7 +136,7 @@ class SwapExecutorIT {
             byte[] jar = PluginJars.withVersion(PluginJars.shipped(JAR), "2.0.0");
             Map<String, String> wrong = Map.of(
                     "Osmia-Handle-Versions", "it recovers handles of version",
-                    "Osmia-Spi", "it was written for version",
+                    "Osmia-Spi", "the plugin requires version",
                     "Bundle-Activator", "it does not start",
                     "Service-Component", "it offers no executor",
                     "Osmia-Executor", "it is of kind process, and its manifest says");

@@ -74,7 +74,7 @@ class SwapStrategyIT {
 
             assertThat(HostProcesses.live(node.stateDir())).hasSize(TASKS).containsAllEntriesOf(seen);
             assertThat(node.logText())
-                    .contains("spread.jar is refused: it is not a whole jar")
+                    .contains("spread.jar is refused: it is not a complete jar")
                     .doesNotContain("spread@1.0.99");
             assertThat(node.cli("plugin", "ls").out()).contains("1.0." + SWAPS).contains("refused");
             comparesWithAShadow(node);
@@ -108,7 +108,7 @@ class SwapStrategyIT {
     private static void refusesAnInvalidConstraint(Node node) throws Exception {
         Distribution.Result refused = node.cli("service", "create", "--name", "refused", "--image", "osmia/host",
                 "--constraint", "where==node.id is here");
-        assertThat(refused.err()).contains("is no condition", "(constraint 'where==node.id is here')");
+        assertThat(refused.err()).contains("is not a condition", "(constraint 'where==node.id is here')");
     }
 
     private static String active(Node node) {

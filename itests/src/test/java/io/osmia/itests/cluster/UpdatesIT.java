@@ -32,8 +32,8 @@ class UpdatesIT {
             String drain = "node drain " + node.id().orElseThrow() + " --wait --deadline ";
             Result held = node.cli((drain + "1s").split(" "));
             assertThat(held.code()).isNotZero();
-            assertThat(held.err()).contains("web.1 on ", "the drain has not ended within 1s",
-                    "warning: tasks of web cannot move", "the drain will not end");
+            assertThat(held.err()).contains("web.1 on ", "the drain has not finished within 1s",
+                    "warning: tasks of web cannot move", "the drain will not finish");
 
             succeed(node, "service rollback --to 1 web");
             succeed(node, drain + "1m");

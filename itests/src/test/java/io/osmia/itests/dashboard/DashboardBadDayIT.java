@@ -88,7 +88,7 @@ class DashboardBadDayIT {
         osmia.awaits("git ls", "deployed");
         commit = git.commit("blog", "stack.yml", BLOG.formatted("drak"));
         osmia.runs("git sync blog");
-        osmia.awaits("git ls", "was taken back");
+        osmia.awaits("git ls", "was rolled back");
     }
 
     private void deployAWrongPassword() throws IOException {

@@ -59,7 +59,7 @@ class DashboardServicesIT extends OneManager {
         assertThat(browser.api("api.call('Audit/ListAuditRecords', {})")).startsWith("PERMISSION_DENIED");
         browser.go("/services/shop_web").click("Edit").click("Add a variable").type("Variable 1", "TOKEN=sesame")
                 .click("Add a port").type("Published port", "19000").type("Port in the task", "80")
-                .click("Show the plan").await("19000", "is not the team's");
+                .click("Show the plan").await("19000", "is not one of the team's ports");
         assertThat(browser.hasButton("Update")).isFalse();
         browser.click("Back").click("Remove port 1").click("Show the plan")
                 .await("The next deployment of the stack shop undoes this change").confirm("Update");

@@ -116,7 +116,7 @@ abstract class ContainerRouteCases {
         HostCluster.await("the client is attached",
                 () -> run.isDone() || (Files.exists(output) && Files.size(output) > 0));
 
-        host.cluster().whileStopped(PODMAN, () -> assertThat(run.get()).contains("node n2 went away"));
+        host.cluster().whileStopped(PODMAN, () -> assertThat(run.get()).contains("node n2 disconnected"));
 
         HostCluster.await("the node reports its containers",
                 () -> docker.sh("docker ps -a --filter name=attached --format {{.State}}").equals("running"));

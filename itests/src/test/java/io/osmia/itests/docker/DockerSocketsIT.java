@@ -208,8 +208,8 @@ class DockerSocketsIT {
         assertThat(ok(socket, "docker ps -q")).isEmpty();
         assertThat(ok(socket, "docker service inspect admin"))
                 .contains("Image").doesNotContain("Command", "Args", "Mounts");
-        assertThat(run(socket, "docker config ls").err()).contains("closed to the socket of a task");
-        assertThat(run(socket, "docker service logs admin").err()).contains("closed to the socket of a task");
+        assertThat(run(socket, "docker config ls").err()).contains("not allowed on a task's socket");
+        assertThat(run(socket, "docker service logs admin").err()).contains("not allowed on a task's socket");
         assertThat(run(socket, "docker container inspect " + container("agent")).err()).contains("No such container");
         assertThat(cluster.osmia("audit", "--name", task("reader").getId()))
                 .containsPattern("task +Audit.Refuse +DELETE /v[\\d.]+/services/admin +PERMISSION_DENIED")

@@ -132,11 +132,12 @@ class EmbeddedNodeIT {
         refuses(Osmia.node(), "needs a state directory");
         refuses(node("a").listen("4242"), "--listen-remote-api takes HOST:PORT, not '4242'");
         refuses(node("a").join("127.0.0.1:1", "secret"), "invalid join token");
-        refuses(node("a").flag("--autolock", "yes"), "--autolock is true or false, not 'yes'");
+        refuses(node("a").flag("--autolock", "yes"), "--autolock must be true or false, not 'yes'");
         refuses(node("a").flag("--log-level", "debug"), "the program's logging");
-        refuses(node("a").plugin(dir.resolve("absent.jar")), "absent.jar is no jar file");
+        refuses(node("a").plugin(dir.resolve("absent.jar")), "absent.jar is not a jar file");
         assertThatThrownBy(() -> node("a").flag("--hostnam", "x")).hasMessageContaining("--hostname");
-        assertThatThrownBy(() -> node("a").setting("../x", "k", "v")).hasMessageContaining("no name of a component");
+        assertThatThrownBy(() -> node("a").setting("../x", "k", "v"))
+                .hasMessageContaining("not the name of a component");
         assertThat(dir).isEmptyDirectory();
     }
 

@@ -64,7 +64,7 @@ class ClusterBackupsIT {
             Node follower = cluster.joinManager("b");
             osmia(leader, "config create large " + dir.resolve("large"));
             ageReadsOurFilesAndWeReadItsFiles(leader, recipient);
-            assertThat(osmia(leader, "status")).contains("no copy leaves");
+            assertThat(osmia(leader, "status")).contains("no copy is stored outside of");
             assertThat(leader.cli("cluster", "update", "--backup-folder", "/mnt").err()).contains("--backup-age");
             assertThat(leader.cli("cluster", "update", "--backup-age", recipient, "--backup-restic", "none").err())
                     .contains("no secret none");
@@ -80,7 +80,8 @@ class ClusterBackupsIT {
             disk.empty();
             osmia(follower, "cluster backup now");
             osmia(leader, "cluster backup now");
-            eventually(() -> assertThat(osmia(leader, "status")).doesNotContain("has not left", "no copy leaves"));
+            eventually(() -> assertThat(osmia(leader, "status")).doesNotContain("was not copied off",
+                    "no copy is stored outside of"));
             assertThat(osmia(follower, "cluster backup verify").lines().filter(line -> line.endsWith("whole")))
                     .hasSize(3);
             assertThat(sh("ls repository/snapshots")).hasLineCount(1);
@@ -92,7 +93,7 @@ class ClusterBackupsIT {
             sh("restic --no-cache dump --tag osmia-cluster latest cluster.age >fetched");
             String restore = Distribution.launcher() + " cluster restore --state-dir " + dir.resolve("c")
                     + " fetched --identity ";
-            assertThat(sh("! " + restore + "wrong 2>&1")).contains("encrypted to another key");
+            assertThat(sh("! " + restore + "wrong 2>&1")).contains("encrypted with a different key");
             assertThat(dir.resolve("c")).doesNotExist();
             sh(restore + "key");
             Node restored = cluster.add("c");
@@ -133,6 +134,6 @@ class ClusterBackupsIT {
         osmia(node, "cluster backup verify " + dir.resolve("piped"));
         osmia(node, "cluster backup verify " + dir.resolve("theirs") + " --identity " + dir.resolve("key"));
         assertThat(node.cli("cluster", "backup", "verify", dir.resolve("ours").toString()).err())
-                .contains("another key");
+                .contains("a different key");
     }
 }

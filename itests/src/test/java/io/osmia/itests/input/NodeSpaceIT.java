@@ -71,8 +71,9 @@ class NodeSpaceIT {
             eventually(() -> assertThat(node.osmia("service logs --removed former")).contains("former.1@n❯ hello"));
 
             eventually(() -> assertThat(node.osmia("node prune --plan")).containsPattern("/former.*a rollback needs it")
-                    .containsPattern("/unused.*would be removed").containsPattern("/lost.*no registry")
-                    .contains("somebody else"));
+                    .containsPattern("/unused.*would be removed")
+                    .containsPattern("/lost.*cannot confirm that a registry")
+                    .contains("tagged outside of Osmia"));
             assertThat(node.has(images.get("unused"))).isTrue();
             String report = node.osmia("node prune n");
             for (String name : images.keySet()) {

@@ -85,7 +85,7 @@ class StateDirectoryIT {
         Path state = copy("snapshot");
         Path snapshot = LogSegment.find(state, "snapshot\\.\\d+_\\d+");
         LogSegment.flip(snapshot, (int) Files.size(snapshot) / 2);
-        assertThat(refusal(state)).contains(snapshot + ": the snapshot does not fit its checksum");
+        assertThat(refusal(state)).contains(snapshot + ": the snapshot does not match its checksum");
     }
 
     @ParameterizedTest

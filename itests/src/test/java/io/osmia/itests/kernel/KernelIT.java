@@ -222,7 +222,7 @@ class KernelIT {
         usualGuest("auto");
         guest.sh(
                 "mv /usr/sbin/nft /usr/bin/wg /root; systemctl restart osmia; head -c 1000000 /dev/urandom >/srv/page");
-        await("no networks", () -> assertThat(description()).contains("no program nft"));
+        await("no networks", () -> assertThat(description()).contains("cannot find the program nft"));
         guest.sh("mv /root/nft /usr/sbin");
         create("web", "--init -p 8080:80 osmia/host busybox httpd -f -h /srv");
         String process = process("web");
@@ -230,7 +230,7 @@ class KernelIT {
         String download = "curl -sS --noproxy '*' -m 10 http://10.0.5.254:8080/page | sha256sum";
         await("the page through VXLAN", () -> assertThat(site.sh(download)).isEqualTo(sum));
 
-        assertThat(description()).contains("no program wg");
+        assertThat(description()).contains("cannot find the program wg");
         guest.sh("mv /root/wg /usr/bin");
         await("WireGuard for all networks", () -> site.osmia("cluster update --wireguard"));
         try {

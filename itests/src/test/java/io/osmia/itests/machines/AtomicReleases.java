@@ -27,7 +27,8 @@ final class AtomicReleases {
     void failDuringMigration() throws Exception {
         sql("insert into steps (step) values ('hold 2')");
         assertThat(other.sh("VERSION=2" + DEPLOY + " 2>&1 || echo exit $?"))
-                .contains("service app_worker", "job app_migrate is taken back when it has ended").endsWith("exit 5");
+                .contains("service app_worker", "job app_migrate is rolled back when it has finished")
+                .endsWith("exit 5");
         Site.await("the former worker", () -> assertThat(versions("worker")).containsExactly("1"));
         assertThat(versions("migrate")).containsExactly("2");
 
@@ -50,7 +51,7 @@ final class AtomicReleases {
         database.boot();
 
         Site.await("the verdict", VERDICT, () -> other.sh("grep '^exit' deploy.log"));
-        assertThat(other.sh("cat deploy.log")).contains("the verdict rests").endsWith("exit 0");
+        assertThat(other.sh("cat deploy.log")).contains("evaluation is paused").endsWith("exit 0");
         assertThat(versions("web")).containsExactly("3", "3", "3");
         assertThat(sql(STEPS)).endsWith("ended 3");
         assertThat(other.sh("osmia status")).doesNotContain("rollback-failed", "deployment-failed");

@@ -35,7 +35,7 @@ enum Event {
             assertThat(cluster.laptop.sh("find . -name '*backup*'")).isEmpty();
             assertThat(cluster.laptop.sh("osmia node ls").lines().skip(2)).hasSize(3)
                     .allMatch(node -> node.contains(" " + FeatureLevel.RELEASE + "."));
-            assertThat(cluster.laptop.sh(cluster.commands("Upgrade", 0))).contains("had this build")
+            assertThat(cluster.laptop.sh(cluster.commands("Upgrade", 0))).contains("already up to date")
                     .doesNotContain("upgraded");
             cluster.awaitWhole();
             cluster.clients.assertNoRequestFailed(cluster.machines);

@@ -38,7 +38,8 @@ final class Laptop {
         Site.progress("node add begins");
         String output = machine.sh("exec 2>&1\n" + Guide.PRODUCTION.commands("Install", 0));
         Site.progress("node add has ended:\n" + output);
-        assertThat(output).contains("Nodes join at 10.0.5.1:4242, and use WireGuard. ").doesNotContain("no rule lets");
+        assertThat(output).contains("Nodes join at 10.0.5.1:4242, and use WireGuard. ")
+                .doesNotContain("no firewall rule lets");
         String secret = machine.sh("osmia cluster join-token --quiet manager").replaceFirst(".*-", "");
         for (Machine server : servers) {
             assertThat(server.sh(

@@ -14,7 +14,7 @@ final class NewMachines {
         Machine bare = boot(cluster, 4, Engine.DOCKER);
         bare.sh("ufw allow 22/tcp; ufw --force enable");
         String refusal = add(cluster, "! osmia node add root@n4");
-        assertThat(refusal).contains("docker.io", "wireguard-tools", "keeps the other nodes out", "51820");
+        assertThat(refusal).contains("docker.io", "wireguard-tools", "blocks the other nodes", "51820");
         assertThat(cluster.laptop.sh("osmia node ls")).doesNotContain(" n4 ");
         assertThat(bare.sh("dpkg-query --show")).contains("osmia", "restic").doesNotContain("linux-image");
 

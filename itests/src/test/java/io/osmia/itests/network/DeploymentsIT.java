@@ -143,7 +143,8 @@ class DeploymentsIT {
         for (String command : List.of(update, deploy(app + ":lates", first, "true"))) {
             Result plan = cli(command + " --plan");
             assertThat(plan.code()).as("%s%s", plan.out(), plan.err()).isEqualTo(7);
-            assertThat(plan.out()).contains("neither the registry nor a node has the image", "at least 1 meanwhile");
+            assertThat(plan.out()).contains("neither the registry nor a node has the image",
+                    "at least 1 during the change");
         }
 
         assertThat(cli(update + " --wait").err()).contains("no new task of service shop_web can start");

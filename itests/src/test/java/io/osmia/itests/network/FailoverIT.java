@@ -51,7 +51,7 @@ class FailoverIT {
                     nft add chain inet closed in '{ type filter hook input priority 0; }'
                     nft add rule inet closed in ip saddr 10.0.5.2 tcp dport 4242-4243 drop
                     """);
-            awaitStatus(cluster.on(1), "node n2: The manager does not reach n3 (10.0.5.3:4243), n3 (10.0.5.3:4242)");
+            awaitStatus(cluster.on(1), "node n2: The manager cannot reach n3 (10.0.5.3:4243), n3 (10.0.5.3:4242)");
             cluster.hosts.sh(3, "nft delete table inet closed");
             HostCluster.await("the problem ends",
                     () -> !cluster.on(1).cli("status").out().contains("manager-link-broken"));

@@ -101,7 +101,7 @@ class HalfBrokenIT {
 
     @Test
     void aPortThatAnotherProgramHasTakenIsNamed() throws Throwable {
-        String taken = "another program has UDP port 4789";
+        String taken = "another program uses UDP port 4789";
         List<Process> holder = new ArrayList<>();
         try {
             cluster.whileStopped(3, () -> {
@@ -126,7 +126,7 @@ class HalfBrokenIT {
     @CsvSource({"4789, web, pay", "51820, pay, web"})
     void aPortThatIsBlockedInOneDirectionIsAProblemUntilItOpens(int port, String hit, String spared) throws Exception {
         try (var _ = dropping("ip saddr " + hosts.address(2) + " udp dport " + port)) {
-            assertThat(statusWith(BLOCKED)).containsOnlyOnce("do not pass")
+            assertThat(statusWith(BLOCKED)).containsOnlyOnce("traffic is blocked")
                     .contains("between n2 and n3 (UDP port " + port + ").");
             assertThat(addresses(hit)).isEqualTo(2);
             assertThat(addresses(spared)).isEqualTo(3);

@@ -257,7 +257,7 @@ class HttpsIT {
 
         hosts.installUfw(1);
         hosts.sh(1, "ufw allow from 10.0.5.0/24; ufw --force enable");
-        assertThat(cluster.doctor(1).out()).contains("no rule lets IPv6 clients reach port 443/tcp",
+        assertThat(cluster.doctor(1).out()).contains("no firewall rule lets IPv6 clients reach port 443/tcp",
                 "ufw allow 80/tcp");
     }
 

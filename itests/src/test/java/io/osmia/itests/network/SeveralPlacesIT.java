@@ -130,7 +130,7 @@ class SeveralPlacesIT {
         await(BLOCKED, SeveralPlacesIT::isBlocked);
         String status = cluster.manager().cli("status").out();
         System.out.println(status);
-        assertThat(status).containsOnlyOnce("do not pass").contains("between n3 and n4",
+        assertThat(status).containsOnlyOnce("traffic is blocked").contains("between n3 and n4",
                 "Forward UDP port 51820 to n3");
 
         NatRouter.sh(hosts, 3, "iptables -t nat -A PREROUTING -i wan -p udp --dport 51820 -j DNAT --to 192.168.3.2");

@@ -232,7 +232,7 @@ class TeamMistakesIT {
         Files.writeString(dir.resolve("hosts"), hosts + "10.0.0.2 late.shop.test\n");
         changeZone("zone-set shop.test late 1 A 10.0.0.2");
         deploy("shop", "osmia.route: late.shop.test:80, six.shop.test:80");
-        awaitStatus("which is no node", "the CA refused", "next attempt at");
+        awaitStatus("which does not lead to a node", "the CA refused", "next attempt at");
         Instant planned = Instant.parse(https.osmia("route ls").replaceFirst("(?s).*next attempt at ([^,]+).*", "$1"));
 
         changeZone("zone-unset shop.test late");

@@ -192,10 +192,10 @@ class UpdatesOnHostsIT {
 
     private void drainAndRebalance() throws Exception {
         succeed(update("v4", Map.of("osmia.min-running", "100%"), "--wait"));
-        assertThat(cli("cluster what-if --any-one-down").out()).contains("can fail without leaving a service short");
+        assertThat(cli("cluster what-if --any-one-down").out()).contains("can fail without a service losing replicas");
         assertThat(cli("cluster what-if --drain n2 --drain n3").code()).as("db needs a worker").isEqualTo(7);
         String node = "n" + cluster.running(web).stream().mapToInt(cluster::hostOf).max().orElseThrow();
-        assertThat(cli("node drain --plan " + node).out()).contains("3 now, at least 3 meanwhile");
+        assertThat(cli("node drain --plan " + node).out()).contains("3 now, at least 3 during the change");
         osmia("node drain --wait --deadline 5m " + node);
         assertThat(answers()).containsExactly("v4");
         osmia("node activate " + node);

@@ -197,7 +197,7 @@ class ImportIT {
 
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out().replaceAll(" +", " ")).contains(
-                "secret taken differs exists with other data",
+                "secret taken differs already exists with different data",
                 "service needs-taken refused needs what is not imported: secret taken",
                 "network six refused an IPv6 subnet is not supported yet",
                 "service needs-six refused needs what is not imported: network six",

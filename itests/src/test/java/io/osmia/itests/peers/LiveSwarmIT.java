@@ -118,9 +118,9 @@ class LiveSwarmIT {
 
         assertThat(cluster.osmia("cluster", "import", "--stack", "shop", "--stopped", copy).replaceAll(" +", " "))
                 .contains("port 8081/tcp warning", "port 9091/tcp warning", "volume shop_data warning",
-                        "network common warning does not lead to the swarm's blog_front", "network blog_default create")
+                        "network common warning cannot reach the swarm's blog_front", "network blog_default create")
                 .doesNotContain("service blog", "blog_word", "8082", "VXLAN");
-        await("the doctor names the swarm's port", () -> doctor().contains("9091/tcp stays with the swarm"));
+        await("the doctor names the swarm's port", () -> doctor().contains("9091/tcp is held by the swarm"));
         assertThat(cluster.hosts().get(SHOP)).isEqualTo("shop");
 
         docker(1, "rm -f shop_port");
@@ -163,7 +163,7 @@ class LiveSwarmIT {
         cluster.on(2).kill();
         cluster.osmia("node", "rm", "--force", "n2");
         assertThat(cluster.manager().cli("cluster", "import", "--stack", "notes", copy).out())
-                .containsPattern("notes_db +refused +its data are on n2, which has not joined");
+                .containsPattern("notes_db +refused +its data is on n2, which has not joined");
     }
 
     private void deploy(String stack, int number) throws Exception {

@@ -159,7 +159,7 @@ class StackFilesIT {
                 services:
                   db: {image: app, environment: {PIN: 0123456, URL: 'db://app:${NO_PASSWORD:-}@db', V: 1.10}}
                 """);
-        assertThat(manager.succeed(deploy("--detach -c " + file)).err()).contains("PIN keeps the value");
+        assertThat(manager.succeed(deploy("--detach -c " + file)).err()).contains("PIN keeps its current value");
         assertThat(specs().get("s_db").getTask().getContainer().getEnvList())
                 .containsExactly("PIN=42798", "URL=db://app:@db", "V=1.10");
     }

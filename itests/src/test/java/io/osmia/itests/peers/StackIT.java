@@ -228,7 +228,7 @@ class StackIT {
         Result broken = withoutFlags(file.formatted("sh -c 'echo no such table; exit 3'", "two"));
 
         assertThat(broken.code()).as(broken.err()).isEqualTo(5);
-        assertThat(broken.err()).containsOnlyOnce("  | no such table").contains("was taken back");
+        assertThat(broken.err()).containsOnlyOnce("  | no such table").contains("was rolled back");
         assertThat(running()).hasSize(1);
         assertThat(manager.succeed("stack history s --revision 2").out()).contains("- no such table");
         Result fixed = withoutFlags(file.formatted("sleep 100001", "three"));
@@ -248,7 +248,7 @@ class StackIT {
         assertThat(good.code()).as(good.err()).isZero();
         Result paused = withoutFlags(file.formatted("false"));
         assertThat(paused.code()).as(paused.err()).isEqualTo(5);
-        assertThat(paused.err()).contains("update of service s_web paused").doesNotContain("taken back");
+        assertThat(paused.err()).contains("update of service s_web paused").doesNotContain("rolled back");
     }
 
     private static Result withoutFlags(String file) throws IOException {

@@ -51,7 +51,7 @@ class CrashLoopIT {
                     "(?s)^shop_web.1: FAILED.*\nRestarts: 7\nFirst failure: .*This task: \\w+\nLast output:\n  password wrong is refused\n");
             operator.awaits("status", """
                     - service shop_web: .*non-zero exit .3.*tasks-failing.*
-                      Read the output .*
+                      Read the logs .*
                       Restarts of shop_web.1: 7. Deployed .* as revision 2 of the stack.
                       Effect on service shop_web: The update is paused .update-paused.*service rollback shop_web'
                       Effect on stack shop: The deployment by .* has failed .deployment-failed.*

@@ -49,7 +49,7 @@ class NodeReportIT {
             assertThat(node.logText().lines()).filteredOn(line -> line.contains(") on m1 has failed")).hasSize(3);
             assertThat(node.logText().lines()).filteredOn(line -> line.contains("of its tasks")).hasSize(3);
 
-            assertThat(onMachine(node, "log-level", "loud").err()).contains("'loud' is no level");
+            assertThat(onMachine(node, "log-level", "loud").err()).contains("'loud' is not a log level");
             assertThat(onMachine(node, "log-level", "debug").code()).isZero();
             String token = cluster.tokens().getWorker();
             operator.runs("shell", "network create debugged");

@@ -119,7 +119,7 @@ class TeamsIT {
 
         succeed(teams.as("ci", join));
         succeed(teams.as("ci", "service rm shop2_joined"));
-        assertThat(teams.as("ci", "network rm common").err()).contains("in no stack of your teams");
+        assertThat(teams.as("ci", "network rm common").err()).contains("is not in a stack of your teams");
     }
 
     @Test

@@ -60,7 +60,7 @@ class GitVerdictIT {
 
         Files.createFile(dir.resolve("web2"));
         osmia.awaits("git ls",
-                readme + " +failed .*stack.yml, line \\d+: service shop_web.*" + bad + " was taken back");
+                readme + " +failed .*stack.yml, line \\d+: service shop_web.*" + bad + " was rolled back");
         osmia.awaits("git ls", git.commit("shop", "README", "two") + " +failed");
         assertThat(versions()).containsExactlyInAnyOrder("VERSION=web1", "VERSION=api1");
         assertThat(osmia.runs("problem ls")).contains("git-commit-failed").doesNotContain("deployment-failed");

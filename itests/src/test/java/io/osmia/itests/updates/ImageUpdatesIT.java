@@ -244,7 +244,7 @@ class ImageUpdatesIT {
 
         osmia.runs("cluster update --label-add osmia.auto-update.tags=patch --label-add osmia.auto-update.min-age=1h");
         deployAtOnce();
-        osmia.awaits("image outdated --cached", "shop_web.*waits: .*1.2.10 has its minimum age at");
+        osmia.awaits("image outdated --cached", "shop_web.*waits: .*1.2.10 reaches its minimum age at");
         awaitChecks();
         assertThat(updates()).isEmpty();
         osmia.runs("cluster update --label-add osmia.auto-update.min-age=1s");
@@ -273,7 +273,7 @@ class ImageUpdatesIT {
         osmia.runs("cluster update --label-add osmia.auto-update.tags=patch");
         deployAtOnce();
 
-        osmia.awaits("problem ls", "image-newer-tag.*db.*17.2 gets no patches.*17.6");
+        osmia.awaits("problem ls", "image-newer-tag.*db.*17.2 gets no patch updates.*17.6");
         assertThat(osmia.runs("problem ls")).doesNotContain(":1.30");
     }
 

@@ -48,15 +48,15 @@ class MovedTagIT {
             String first = registry.images().push("app", busybox, "1");
             osmia.runs(up);
             osmia.awaits("service ls", "1/1");
-            assertThat(osmia.tries(up).err()).doesNotContain("has moved");
+            assertThat(osmia.tries(up).err()).doesNotContain("has a newer image");
 
             String second = registry.images().push("app", busybox, "2");
             // On a busy machine, an answer can come too late.
             Awaitility.await().atMost(Node.SOON).untilAsserted(
-                    () -> assertThat(osmia.tries(up).err()).contains("app:latest has moved", "shop_web",
+                    () -> assertThat(osmia.tries(up).err()).contains("app:latest has a newer image", "shop_web",
                             "--pull always"));
             assertThat(osmia.runs("service inspect shop_web")).contains(first);
-            assertThat(osmia.tries(up + " --pull never").err()).doesNotContain("has moved");
+            assertThat(osmia.tries(up + " --pull never").err()).doesNotContain("has a newer image");
 
             registry.hold();
             Instant start = Instant.now();
@@ -64,7 +64,7 @@ class MovedTagIT {
             assertThat(start.until(Instant.now())).isLessThan(Duration.ofSeconds(8));
             registry.release();
 
-            assertThat(osmia.tries(up + " --pull always").err()).doesNotContain("has moved");
+            assertThat(osmia.tries(up + " --pull always").err()).doesNotContain("has a newer image");
             assertThat(osmia.runs("service inspect shop_web")).contains(second);
         }
     }

@@ -98,7 +98,7 @@ class StackInputIT {
         }
 
         osmia.awaits("git ls", "refused|waits for");
-        assertThat(osmia.runs("git ls")).contains("the leader has ended twice");
+        assertThat(osmia.runs("git ls")).contains("the leader crashed twice");
         osmia.awaits("problem ls", "git-commit-failed");
         for (int attempt = 0; attempt < 3; attempt++) {
             assertThat(osmia.tries("git sync shop").err()).contains("waits for the digest");

@@ -132,7 +132,7 @@ abstract class ComposeMoveCase {
     private void rollBack() throws Exception {
         assertThat(sh(LAPTOP,
                 "unshare --mount sh -ec 'mount -t tmpfs tmpfs /proc/$$/fd; exec osmia stack rollback --wait shop'"))
-                .contains("has the specs of revision");
+                .contains("is at revision");
         serves("1", "hello");
     }
 

@@ -85,8 +85,8 @@ class DataCopiesIT {
         hosts.create("db", "--volume-policy stay --volume data:/data", WRITER);
         hosts.awaitOutput("task why db.1", "node n1 (5 KiB, last write 2");
         hosts.awaitOutput("task why db.1", "node n2 (1 KiB, last write 2");
-        assertThat(createContainer("data", "")).contains("different writes").doesNotContain("Warnings");
-        assertThat(createContainer("data", "constraint:node==n1")).contains("Warnings", "different writes");
+        assertThat(createContainer("data", "")).contains("conflicting copies").doesNotContain("Warnings");
+        assertThat(createContainer("data", "constraint:node==n1")).contains("Warnings", "conflicting copies");
         hosts.osmia("volume release db.1 n1");
         hosts.awaitOutput("task exec db.1 ls /data", "real");
         hosts.osmia("service rm db");
@@ -138,7 +138,7 @@ class DataCopiesIT {
         // The task fills the second volume while it stops, so the node refuses only that one.
         hosts.in(1, "two", "rm late");
         assertThat(hosts.refusal("volume restore pair.1")).contains("volume two has files");
-        assertThat(hosts.awaitOutput("task why pair.1", "a restore has broken off"))
+        assertThat(hosts.awaitOutput("task why pair.1", "a restore was interrupted"))
                 .contains("'osmia volume restore --overwrite pair.1'");
         hosts.osmia("volume restore --overwrite pair.1");
         assertThat(hosts.osmia("task exec pair.1 cat /one/rows")).isEqualTo("text");
@@ -161,7 +161,7 @@ class DataCopiesIT {
         hosts.task("shop_db");
         hosts.task("shop_web");
 
-        assertThat(hosts.osmia("volume backup shop")).contains("shop_db.1 is saved", "shop_web.1 is saved")
+        assertThat(hosts.osmia("volume backup shop")).contains("shop_db.1 is backed up", "shop_web.1 is backed up")
                 .doesNotContain("suspect");
         onMachine(1, "echo later | tee app.db >data/photo");
         assertThat(hosts.osmia("volume restore --overwrite shop")).contains("shop_db.1 is restored",

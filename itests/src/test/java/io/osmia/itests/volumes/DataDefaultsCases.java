@@ -77,7 +77,7 @@ abstract class DataDefaultsCases {
         try {
             for (Row row : rows) {
                 if (row.waits()) {
-                    hosts.awaitOutput("task why " + row.service() + ".1", "it waits for its");
+                    hosts.awaitOutput("task why " + row.service() + ".1", "the task waits for its");
                 } else {
                     assertThat(cluster.hostOf(hosts.task(row.service(), first.get(row)))).as(row.service())
                             .isNotEqualTo(host);

@@ -135,7 +135,7 @@ class DataFrontsIT {
         List<String> waiting = new ArrayList<>();
         for (Map.Entry<String, Task> service : tasks.entrySet()) {
             if (ROWS.getOrDefault(service.getKey().split("_", 2)[1], 0) > 0) {
-                hosts.awaitOutput("task why " + service.getKey() + ".1", "it waits for its");
+                hosts.awaitOutput("task why " + service.getKey() + ".1", "the task waits for its");
                 assertThat(cluster.running(service.getKey())).noneMatch(TaskFacts::isRunning);
                 waiting.add(service.getKey());
             } else {

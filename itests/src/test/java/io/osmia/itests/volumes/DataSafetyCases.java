@@ -56,7 +56,7 @@ abstract class DataSafetyCases {
                 "--update-order start-first --constraint node.hostname==n" + host + " --volume " + name
                         + ":/data",
                 WRITER))
-                .contains("stops before its successor starts", "volume " + name);
+                .contains("stops before its replacement starts", "volume " + name);
         awaitReason("container foreign has stopped, which writes volume " + name);
         engine.delete("/containers/foreign?force=1");
         Task first = hosts.task(name);
@@ -70,7 +70,7 @@ abstract class DataSafetyCases {
         hosts.osmia("service scale " + name + "=0");
         await("the containers are gone", () -> !engine.get("/containers/json?all=1").contains(name + ".1"));
         VolumeHosts.deleteVolume(engine, name);
-        hosts.awaitOutput("status", name + ".1 is without its data");
+        hosts.awaitOutput("status", name + ".1 is missing its data");
         hosts.osmia("service scale " + name + "=1");
         awaitReason("lost the files of volume " + name);
         hosts.osmia("volume release " + name + ".1");

@@ -35,7 +35,7 @@ class DataUpgradeIT {
 
     private static final String WRITER =
             "test -e /data/rows || echo saved >/data/rows; trap exit TERM; sleep 9999 & wait";
-    private static final String LOSS = "without its data, which are in volume loose on node n1";
+    private static final String LOSS = "without its data, which is in volume loose on node n1";
 
     @TempDir(factory = OnDisk.class)
     private Path dir;

@@ -90,12 +90,12 @@ class FireDrillIT {
         hosts.osmia("volume restore --overwrite db.1");
         assertThat(hosts.osmia("task exec db.1 redis-cli lrange rows 0 9")).isEqualTo("one\ntwo\n");
         hosts.osmia("service update --backup-command false files");
-        assertThat(hosts.refusal("volume backup files.1")).contains("ended with code 1");
+        assertThat(hosts.refusal("volume backup files.1")).contains("exited with code 1");
 
         // Without its index the repository still lists the backup, and restic fails in its container.
         sh("rm -rf cache repository/index/*");
         assertThat(hosts.refusal("volume restore --overwrite files.1"))
-                .contains("restic restore has ended with code 1");
+                .contains("restic restore exited with code 1");
         assertThat(hosts.in(3, "files", "cat note")).isEqualTo("saved");
         hosts.osmia("cluster update --backup-image " + PrivateDocker.IMAGE);
         assertThat(hosts.refusal("volume backup db.1")).contains("restic", "not found");

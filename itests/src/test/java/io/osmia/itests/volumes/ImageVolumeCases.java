@@ -61,7 +61,7 @@ abstract class ImageVolumeCases {
                 .containsExactly("/data/rows:2", "/var/cache/rows:1", "/app/written:0");
 
         assertThat(hosts.osmia("service update --no-resolve-image --image " + next + " " + name))
-                .contains("stops before its successor starts");
+                .contains("stops before its replacement starts");
         Task third = hosts.task(name, first, second);
         assertThat(hosts.osmia("task exec " + name + ".1 cat /data/rows /app/version"))
                 .isEqualTo("row\nrow\nrow\ntwo" + host);

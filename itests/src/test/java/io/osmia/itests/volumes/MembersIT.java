@@ -62,7 +62,7 @@ class MembersIT {
     void backupsOfAStackAndBeforeAnUpdateStopNoMember() throws Exception {
         createMembers("shop");
         assertThat(withAllRunning(() -> hosts.osmia("volume backup shop")))
-                .contains("shop_db.1 is saved", "shop_db.2 is saved", "shop_db.3 is saved");
+                .contains("shop_db.1 is backed up", "shop_db.2 is backed up", "shop_db.3 is backed up");
 
         OsmiaClient client = OsmiaClient.over(cluster.manager().channel());
         ServiceSpec before = client.services().get("shop_db").getSpec();
@@ -88,7 +88,8 @@ class MembersIT {
             hosts.awaitOutput("status", "'osmia volume release " + missing + "' starts that replica elsewhere");
             assertThat(hosts.refusal("volume backup " + survivor)).contains(missing, "--allow-unavailable");
             hosts.osmia("service update --backup-command true wiki_db");
-            assertThat(hosts.osmia("volume backup wiki")).contains(missing + " is not saved", survivor + " is saved");
+            assertThat(hosts.osmia("volume backup wiki")).contains(missing + " is not backed up",
+                    survivor + " is backed up");
 
             cluster.osmia("service", "update", "--label-rm", "osmia.backup.command", "--backup", "@every 30s",
                     "wiki_db");

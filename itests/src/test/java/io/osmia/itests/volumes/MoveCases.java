@@ -182,14 +182,14 @@ abstract class MoveCases {
 
         hosts.osmia("node drain --allow-unavailable n2");
 
-        hosts.awaitOutput("task why asking.1", "it waits for its volume asking on node n2");
-        hosts.awaitOutput("task why bound.1", "it waits for its volume bound on node n2");
+        hosts.awaitOutput("task why asking.1", "the task waits for its volume asking on node n2");
+        hosts.awaitOutput("task why bound.1", "the task waits for its volume bound on node n2");
         hosts.osmia("volume release bound.1");
         assertThat(cluster.hostOf(hosts.task("bound", bound))).isNotEqualTo(2);
         hosts.osmia("node activate n2");
         assertThat(cluster.hostOf(hosts.task("asking", asking))).isEqualTo(2);
         assertThat(hosts.osmia("task exec asking.1 cat /data/note")).isEqualTo("asking\n");
-        assertThat(status()).doesNotContain("without its data");
+        assertThat(status()).doesNotContain("without its data", "missing its data");
     }
 
     @Test

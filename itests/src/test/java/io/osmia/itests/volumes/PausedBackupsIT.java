@@ -236,7 +236,7 @@ class PausedBackupsIT {
         Task first = create("full", 1, "");
         try (SmallDisk disk = SmallDisk.under(hosts, "full", 8)) {
             hosts.in(1, "full", "head -c 5M /dev/urandom >rows");
-            assertThat(hosts.osmia("volume backup full.1")).contains("full.1 was stopped meanwhile",
+            assertThat(hosts.osmia("volume backup full.1")).contains("full.1 was stopped during the backup",
                     "no room for a copy of volume full");
             hosts.awaitOutput("problem ls", "volume-backup-stops-tasks");
             Task second = hosts.task("full", first);
@@ -274,7 +274,7 @@ class PausedBackupsIT {
         assertThat(hosts.osmia("volume files cache" + host + ".1")).doesNotContain("dump.rdb");
 
         assertThat(backUpRedis("hidden", host, "--user", "default", "on", ">word", "~*", "+@all"))
-                .contains("was stopped meanwhile", "REDISCLI_AUTH");
+                .contains("was stopped during the backup", "REDISCLI_AUTH");
         assertThat(hosts.script("osmia volume cat hidden" + host + ".1 /data/dump.rdb | grep -ao confirmed"))
                 .contains("confirmed");
         hosts.osmia("service rm locked%1$d appends%1$d cache%1$d hidden%1$d".formatted(host));

@@ -146,7 +146,7 @@ class RecipesIT {
     void theBackupOfRedisFailsWithoutThePassword() throws Exception {
         create("redis", "/data", "--args=--requirepass --args word --image redis");
         setBackupCommand("redis", Recipe.of("Redis").save());
-        assertThat(hosts.refusal("volume backup redis.1")).contains("ended with code 1");
+        assertThat(hosts.refusal("volume backup redis.1")).contains("exited with code 1");
 
         hosts.osmia("service update --wait --env-add REDISCLI_AUTH=word redis");
         awaitSuccess("redis", "redis-cli -e set row saved");

@@ -57,7 +57,7 @@ class VolumeBackupsIT {
     void emptyBackupsLeaveTheGoodOneWhichIsRestoredBesideANewVolume() throws Exception {
         Task first = create("files", "--stop-signal KILL --backup-keep 1");
         backUpWith("files", "false | gzip >/data/d.gz");
-        assertThat(hosts.refusal("volume backup files.1")).contains("ended with code 1");
+        assertThat(hosts.refusal("volume backup files.1")).contains("exited with code 1");
         backUpWith("files", "true");
         hosts.in(1, "files", "rm d.gz; head -c 2048 /dev/zero >rows");
         String good = hosts.osmia("volume backup files.1").lines().findFirst().orElseThrow().replaceAll(".* ", "");
@@ -87,7 +87,7 @@ class VolumeBackupsIT {
         hosts.in(1, "large", "head -c 3M /dev/zero >rows");
         hosts.osmia("volume backup large.1");
         try (SmallDisk _ = SmallDisk.under(hosts, "large", 4)) {
-            assertThat(hosts.refusal("volume restore --overwrite large.1")).contains("need 3 MiB", "room for 0 MiB");
+            assertThat(hosts.refusal("volume restore --overwrite large.1")).contains("needs 3 MiB", "room for 0 MiB");
         }
         assertThat(hosts.task("large").getId()).isEqualTo(task.getId());
     }
@@ -118,7 +118,7 @@ class VolumeBackupsIT {
             hosts.osmia("cluster backup now");
             Files.move(mount, dir.resolve("unmounted"));
             Files.createDirectory(mount);
-            assertThat(hosts.refusal("cluster backup now")).contains("repository is gone");
+            assertThat(hosts.refusal("cluster backup now")).contains("repository is missing");
             assertThat(mount).isEmptyDirectory();
         } finally {
             hosts.osmia("cluster update --backup-restic backups");

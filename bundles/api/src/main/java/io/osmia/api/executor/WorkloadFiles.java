@@ -47,7 +47,7 @@ final class WorkloadFiles {
     }
 
     static ExecutorException detached() {
-        return ExecutorException.temporary("the executor has left");
+        return ExecutorException.temporary("the executor was uninstalled or replaced");
     }
 
     /** {@link Instant#EPOCH} before the start, and if the time is lost. */

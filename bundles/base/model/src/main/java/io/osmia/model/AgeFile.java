@@ -33,7 +33,7 @@ public final class AgeFile {
         private static final long serialVersionUID = 1L;
 
         WrongKeyException() {
-            super("it is encrypted to another key");
+            super("the file is encrypted with a different key");
         }
     }
 
@@ -101,6 +101,6 @@ public final class AgeFile {
     }
 
     private static IOException damaged(Exception cause) {
-        return new IOException("it is damaged or cut off", cause);
+        return new IOException("the file is damaged or truncated", cause);
     }
 }

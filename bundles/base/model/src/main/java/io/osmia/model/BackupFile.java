@@ -52,7 +52,7 @@ public final class BackupFile {
             }
         }
         if (!Arrays.equals(sum.digest(), Arrays.copyOf(piece, SUM_BYTES))) {
-            throw new IOException("the backup is damaged or cut off: it does not fit its check sum");
+            throw new IOException("the backup is damaged or truncated: checksum mismatch");
         }
     }
 }

@@ -53,8 +53,8 @@ public final class Displacement {
     /** Such as "gives way to db.1" or "takes the room of batch.1, batch.2"; empty for a task without a part in a preemption. */
     public static Optional<String> describe(Task task) {
         Map<String, String> labels = task.getAnnotations().getLabelsMap();
-        return isVictim(task) ? Optional.of("gives way to " + labels.get(GIVES_WAY))
-                : Optional.ofNullable(labels.get(AWAITED_NAMES)).map(names -> "takes the room of " + names);
+        return isVictim(task) ? Optional.of("is preempted by " + labels.get(GIVES_WAY))
+                : Optional.ofNullable(labels.get(AWAITED_NAMES)).map(names -> "preempts " + names);
     }
 
     /** A task without a slot has the name of its service, since all tasks of a preemption are on one node. */

@@ -54,7 +54,7 @@ public final class GenericResources {
             return List.of(number(kind, values.getFirst()));
         }
         if (values.stream().anyMatch(value -> NUMBER.matcher(value).matches())) {
-            throw new IllegalArgumentException(kind + " has one number or several names, not " + values);
+            throw new IllegalArgumentException(kind + " takes one number or several names, not " + values);
         }
         if (values.stream().distinct().count() < values.size()) {
             throw new IllegalArgumentException(kind + " has a name twice: " + values);

@@ -59,7 +59,7 @@ class AgeFileTest {
         }
         byte[] twoChunks = sealed(new byte[65_537]);
         assertThatThrownBy(() -> opened(Arrays.copyOf(twoChunks, twoChunks.length - 17)))
-                .hasMessageContaining("cut off");
+                .hasMessageContaining("truncated");
     }
 
     @Test

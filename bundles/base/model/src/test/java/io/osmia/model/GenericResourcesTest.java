@@ -21,8 +21,8 @@ class GenericResourcesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "apple=red,apple=3; apple has one number or several names, not [red, 3]",
-        "apple=3,apple=4; apple has one number or several names, not [3, 4]",
+        "apple=red,apple=3; apple takes one number or several names, not [red, 3]",
+        "apple=3,apple=4; apple takes one number or several names, not [3, 4]",
         "apple=red,apple=red; apple has a name twice: [red, red]",
         "apple=-1; apple cannot be there -1 times",
         "apple; 'apple' is not KIND=NUMBER or KIND=NAME",

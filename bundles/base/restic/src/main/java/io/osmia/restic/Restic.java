@@ -40,7 +40,7 @@ public interface Restic {
             if (code == 0 || lacksOnlyDeletedFiles()) {
                 return output;
             }
-            throw new IOException("restic " + command + " has ended with code " + code + ": " + reason(errors));
+            throw new IOException("restic " + command + " exited with code " + code + ": " + reason(errors));
         }
 
         static String reason(String errors) {

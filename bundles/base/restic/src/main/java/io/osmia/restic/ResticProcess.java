@@ -62,7 +62,7 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
                 run("init");
             } else {
                 throw new IOException(
-                        "restic's repository is gone; bring it back, or begin a new one with 'restic init': "
+                        "restic's repository is missing; restore it, or create a new one with 'restic init': "
                                 + Exit.reason(exit.errors()));
             }
         } finally {
@@ -90,7 +90,7 @@ public record ResticProcess(Map<String, String> variables, Path folder, Duration
             ProgramResult result = restic.await(process, timeLimit);
             if (result.timedOut()) {
                 String reason = Exit.reason(result.errors());
-                throw new IOException("restic " + arguments.getFirst() + " has not ended within "
+                throw new IOException("restic " + arguments.getFirst() + " did not finish within "
                         + timeLimit.toSeconds()
                         + " s; check the connection to its repository" + (reason.isEmpty() ? "" : ": " + reason));
             }

@@ -9,7 +9,7 @@ import java.util.Map;
 public interface ResticRepository {
 
     /** The reason for each refused backup in a rehearsal. */
-    String REHEARSAL = "this cluster is a rehearsal, and writes no backups";
+    String REHEARSAL = "this cluster was restored with --rehearsal, so it writes no backups";
 
     /** An OSGi service on the managers that have the bundle for backups. */
     interface Factory {

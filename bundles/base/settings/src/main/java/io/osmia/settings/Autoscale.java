@@ -126,7 +126,7 @@ public record Autoscale(long min, long max, List<Target> targets, double toleran
                 targets.add(new Target(metric, percent(metric, given.get(metric))));
             }
         }
-        require(given.containsKey("metric") == given.containsKey("target"), "metric and target need each other");
+        require(given.containsKey("metric") == given.containsKey("target"), "metric and target must be set together");
         if (given.containsKey("metric")) {
             require(given.get("metric").matches("[a-z][a-z0-9-]{0,62}"),
                     "metric takes the name of a source, such as prometheus");

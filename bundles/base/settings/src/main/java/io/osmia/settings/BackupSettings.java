@@ -56,7 +56,7 @@ public record BackupSettings(@Nullable DueTimes times, int keep, List<AgeKey> re
                 read(spec, RESTIC, "", text -> matching(text, "[\\w.-]*", "the name of a secret")),
                 read(spec, IMAGE, "", BackupSettings::taggedImage));
         if (settings.copies() && settings.recipients.isEmpty() && !spec.getEncryptionConfig().getAutoLockManagers()) {
-            throw new IllegalArgumentException("copies of backups need a key that outlives the managers;"
+            throw new IllegalArgumentException("copies of backups need a key that is stored outside of the managers;"
                     + " give --backup-age with a public key of age-keygen, or --autolock");
         }
         return settings;

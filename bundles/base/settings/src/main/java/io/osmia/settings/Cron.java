@@ -33,7 +33,7 @@ record Cron(CronFields fields, boolean everyHour, ZoneId zone) implements DueTim
         }
         Cron cron = new Cron(fields(words), words.get(1).equals("*"), zone);
         if (cron.fields.next(LocalDate.EPOCH.atStartOfDay()).isEmpty()) {
-            throw new IllegalArgumentException("no year has this date; " + EXAMPLES);
+            throw new IllegalArgumentException("this date never occurs; " + EXAMPLES);
         }
         return cron;
     }

@@ -105,7 +105,7 @@ final class CronFields {
         private int value(String word) {
             int value = word.matches("\\d{1,9}") ? Integer.parseInt(word) : least + names.indexOf(word);
             if (value < least || value > most) {
-                throw problem(word, "is no number from " + least + " to " + most
+                throw problem(word, "is not a number from " + least + " to " + most
                         + (names.isEmpty() ? "" : ", and no name such as " + names.getFirst()));
             }
             return value;

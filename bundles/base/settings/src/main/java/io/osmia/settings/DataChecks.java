@@ -41,13 +41,13 @@ public final class DataChecks {
                     : task.hasJobIteration() ? task.getServiceAnnotations().getName() + ".0" : TaskFacts.name(task, "");
             if (copy.isOutdated(record)) {
                 return Optional
-                        .of(("%s on its node is a stale copy; 'osmia volume restore --overwrite %2$s' fetches a backup, and"
+                        .of(("%s on the task's node is a stale copy; 'osmia volume restore --overwrite %2$s' fetches a backup, and"
                                 + " 'osmia volume release %2$s NODE' starts it on the files of that node")
                                 .formatted(data, slot) + otherwise);
             }
             if ((missing || DataCopy.showsLoss(copy.mark(), record)) && claim.getStay()) {
                 return Optional
-                        .of(("its node has lost the files of %s"
+                        .of(("the task's node has lost the files of %s"
                                 + (NamedVolumes.isFolder(record.getName()) ? ", or their disk is not mounted" : "")
                                 + "; 'osmia volume restore %2$s' fetches a backup, and"
                                 + " 'osmia volume release %2$s' lets it start without them").formatted(data, slot)

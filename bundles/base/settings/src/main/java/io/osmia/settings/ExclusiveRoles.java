@@ -19,7 +19,8 @@ public final class ExclusiveRoles {
             }
         }
         if (!roles.isEmpty() && ProbeLabels.readiness(spec.getTask()).isEmpty()) {
-            return Optional.of("without a readiness probe, a start looks like a promotion; add the label osmia.ready");
+            return Optional.of(
+                    "an exclusive role needs a readiness probe, to tell a starting task from a promoted one; add the label osmia.ready");
         }
         return Optional.empty();
     }

@@ -79,7 +79,7 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
         for (String entry : entries(list)) {
             if (!entry.startsWith(RESOURCE)
                     && (entry.length() > LONGEST_ENTRY || !(DEVICE.matcher(entry).matches() || isCdiName(entry)))) {
-                throw new IllegalArgumentException("'" + entry + "' is no device below /dev; write it like /dev/dri,"
+                throw new IllegalArgumentException("'" + entry + "' is not a device below /dev; write it like /dev/dri,"
                         + " /dev/ttyUSB0:/dev/modem:rw, vendor.example/class=name (CDI) or resource:gpu");
             }
         }
@@ -101,7 +101,7 @@ public record HostAccessLabels(List<String> devices, boolean privileged, long sh
     static long size(String text) {
         Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
-            throw new IllegalArgumentException("this is no size; write it like 512m or 2g");
+            throw new IllegalArgumentException("invalid size; write it like 512m or 2g");
         }
         return size.group(1) != null
                 ? Long.parseLong(size.group(1))

@@ -102,7 +102,7 @@ public final class HostAccessRequest {
         if (!HostAccessLabels.isCdiName(device)
                 && (!device.startsWith("/dev/") || device.contains("..") || device.contains(":"))) {
             throw new IllegalArgumentException(
-                    "'" + device + "' is no device below /dev; write it like /dev/dri or vendor.example/class=name");
+                    "'" + device + "' is not a device below /dev; write it like /dev/dri or vendor.example/class=name");
         }
         return device;
     }

@@ -199,7 +199,7 @@ public final class PortAddresses {
         return text.equals("0.0.0.0") ? ALL
                 : Subnet.parse(text.contains("/") ? text : text + "/" + ADDRESS_BITS)
                         .orElseThrow(() -> new IllegalArgumentException(
-                                "'" + text + "' is no IPv4 address or subnet, such as 127.0.0.1 or 10.0.0.0/24"));
+                                "'" + text + "' is not an IPv4 address or subnet, such as 127.0.0.1 or 10.0.0.0/24"));
     }
 
     /** The inverse of {@link #address}. */

@@ -48,17 +48,19 @@ public final class ServiceSettings {
             matching("N", "(?!0+$)[0-9]{1,9}", "give a number of tasks, at least 1").map(Integer::valueOf))
             .flag("--update-canary").modes(Modes.NO_JOBS)
             .refusedIf(StagingLabels::isBlueGreen,
-                    "a blue-green update has no canaries; remove this label or osmia.update.order")
+                    "a blue-green update cannot have canaries; remove this label or osmia.update.order")
             .refusedIf(spec -> spec.hasGlobal() && !HostPorts.of(spec.getEndpoint()).isEmpty(),
                     "the canary of a global service would need the host port of the old task on its node")
-            .describe("N new tasks start beside the old ones, and the update waits for 'service promote'.", "1"));
+            .describe(
+                    "Start N new tasks as canaries next to the old ones; the update then waits for 'service promote'.",
+                    "1"));
 
     public static final Setting<String> ORDER =
             add(label(UPDATES, "osmia.update.order", oneOf(StagingLabels.BLUE_GREEN, AutomaticOrder.AUTO))
                     .flag("--update-order", Kind.SHARED).modes(Modes.NO_JOBS)
                     .refusedIf(spec -> StagingLabels.isBlueGreen(spec) && spec.getEndpoint().getPortsList().stream()
                             .anyMatch(port -> port.getPublishMode() == PortConfig.PublishMode.HOST),
-                            "the traffic of a port in mode host cannot be moved; publish it in mode ingress")
+                            "the traffic of a port in mode host cannot be switched to the new tasks; publish it in mode ingress")
                     .describe("blue-green: all new tasks start without traffic, and 'service promote' moves it."
                             + " auto: a service without data starts first if there is room; the default with a route.",
                             "blue-green"));
@@ -66,69 +68,73 @@ public final class ServiceSettings {
     public static final Setting<Duration> PROMOTE_AFTER = add(label(UPDATES, "osmia.update.promote-after", TIME)
             .flag("--update-promote-after").modes(Modes.NO_JOBS)
             .refusedIf(spec -> !StagingLabels.isStaged(spec),
-                    "only a canary or blue-green update is promoted; remove it")
-            .describe("A canary or blue-green update promotes itself when its new tasks have run this long.", "5m"));
+                    "this label only applies to canary and blue-green updates; remove it")
+            .describe("Promote a canary or blue-green update automatically when its new tasks have run this long.",
+                    "5m"));
 
     public static final Setting<Duration> KEEP_OLD = add(label(UPDATES, "osmia.update.keep-old", TIME)
             .flag("--update-keep-old").byDefault("10m").needs(ORDER)
             .refusedIf(spec -> !StagingLabels.isBlueGreen(spec), "only a blue-green update keeps old tasks; remove it")
-            .describe("How long the old tasks of a blue-green update run on after the promotion.", "1h"));
+            .describe("How long the old tasks of a blue-green update keep running after the promotion.", "1h"));
 
     /** Rule 3.19.4. */
     public static final Setting<String> UNREADY = add(label(UPDATES, "osmia.update.unready", oneOf("replace", "wait"))
             .flag("--update-unready").modes(Modes.NO_JOBS)
             .describe("Whether an update replaces unready tasks while its new tasks are unready too."
-                    + " Default: wait; replace for a service with max-unavailable, whose members may need each other.",
+                    + " Default: wait; replace for a service with max-unavailable, whose replicas may depend on each other.",
                     "wait"));
 
     /** Rule 3.18.4; {@link UpdateTimes} has the defaults of this label and the next. */
     public static final Setting<Duration> DEADLINE = add(label(UPDATES, "osmia.update.deadline", TIME)
             .flag("--update-deadline")
-            .describe("An update fails if no further task gets ready in this time. 0: no limit."
+            .describe("An update fails if no new task becomes ready in this time. 0: no limit."
                     + " Default in an atomic or unattended deployment: 10m.", "30m"));
     public static final Setting<Duration> OBSERVE = add(label(UPDATES, "osmia.update.observe", TIME)
             .flag("--update-observe").modes(Modes.NO_JOBS)
-            .describe("A deployment fails if a task crashes in this time after all services were ready."
+            .describe("Observation period after all services are ready: if a task crashes in it, the deployment fails."
                     + " Default for a service with a route, and for git and automatic updates: 5m.", "1m"));
     /** The API takes it out of a promotion before the checks. */
     public static final Setting<String> PROMOTE = add(label(UPDATES, "osmia.promote", text(StagingLabels.NOW))
             .modes(Modes.NO_JOBS)
             .refusedIf(_ -> true, "only an update that waits for promotion takes this label, with the value now")
-            .describe("Makes an update request a promotion. It is never stored.", "now"));
+            .describe("Promotes a waiting update when it is set in an update request. The label is never stored.",
+                    "now"));
 
     /** The add-on images acts on the labels of {@link #AUTO_UPDATES}. */
     public static final Setting<String> AUTO_UPDATE =
             add(label(UPDATES, "osmia.auto-update", oneOf("off", "notify", "deploy"))
                     .flag("--auto-update")
-                    .describe("When the image's tag has moved: do nothing, report it, or deploy the new image.",
+                    .describe("When the tag has a newer image: do nothing, report it, or deploy the new image.",
                             "deploy"));
 
     public static final Setting<DueTimes> AUTO_UPDATE_SCHEDULE = add(label(UPDATES, "osmia.auto-update.schedule",
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
             .flag("--auto-update-schedule")
             .describe(
-                    "When new images are deployed, as a cron expression. Otherwise as the cluster says, or at 04:00.",
+                    "When new images are deployed, as a cron expression. Default: the cluster's setting, or 04:00.",
                     "0 4 * * sun"));
 
     public static final Setting<ZoneId> AUTO_UPDATE_ZONE =
             add(label(UPDATES, "osmia.auto-update.zone", ValueType.of("ZONE", Schedule::zone))
                     .flag("--auto-update-zone")
-                    .describe("Time zone of the schedule for new images. Otherwise as the cluster says, or UTC.",
+                    .describe("Time zone of the schedule for new images. Default: the cluster's setting, or UTC.",
                             "Europe/Berlin"));
 
     public static final Setting<Duration> AUTO_UPDATE_MIN_AGE = add(label(UPDATES, "osmia.auto-update.min-age", TIME)
             .flag("--auto-update-min-age")
-            .describe("A new image is deployed only when its tag has had it for this long.", "72h"));
+            .describe("Minimum age of a new image before it is deployed, counted from when its tag pointed to it.",
+                    "72h"));
 
     public static final Setting<String> AUTO_UPDATE_TAGS =
             add(label(UPDATES, "osmia.auto-update.tags", oneOf("same", "patch"))
                     .flag("--auto-update-tags")
                     .describe(
-                            "patch: a tag such as 1.2.4 counts as a new image of 1.2.3. same: other tags are ignored.",
+                            "Which tags count as updates. patch: also a newer patch version, such as 1.2.4 for 1.2.3. same: only the current tag.",
                             "patch"));
 
     public static final Setting<String> PATCHED = add(label(HIDDEN, "osmia.auto-update.patched", text("IMAGE"))
-            .describe("The patch that an automatic update has put in place of the stack file's tag.", "app:1.2.4"));
+            .describe("The patch version that an automatic update has deployed instead of the tag in the stack file.",
+                    "app:1.2.4"));
 
     /** The cluster can have these labels too. */
     public static final List<Setting<?>> AUTO_UPDATES =
@@ -144,12 +150,12 @@ public final class ServiceSettings {
     public static final Setting<List<String>> DEPENDS_ON_STARTED =
             add(label(AVAILABILITY, "osmia.depends-on.started", ValueType.of("SERVICES", Dependencies::parse))
                     .byDefault("").rule((names, _) -> Dependencies.problem(names))
-                    .describe("Those of the dependencies that only have to be started, not healthy.", "db"));
+                    .describe("Dependencies that only have to be started, not healthy.", "db"));
 
     /** {@link StartPeriod} has the default. */
     public static final Setting<Duration> START_PERIOD = add(label(AVAILABILITY, "osmia.min-start-period", TIME)
             .describe(
-                    "The least start period of the health check. Default: 24h for a task that starts on empty data. In Compose mode 24h with a writable"
+                    "Minimum start period of the health check. Default: 24h for a task that starts on empty data. In Compose mode 24h with a writable"
                             + " volume or bind mount, else 5m.",
                     "30m"));
 
@@ -158,42 +164,48 @@ public final class ServiceSettings {
             .refusedIf(MinRunning::hasClusterVolume,
                     "a task with a cluster volume stops before its replacement starts; remove the label")
             .rule(MinRunning::problem)
-            .describe("Updates, drains and backups keep this many tasks running. A drain starts replacements first.",
+            .describe(
+                    "Updates, drains and backups keep at least this many tasks running. A drain starts replacements first.",
                     "50%"));
     /** Rule 3.19. */
     public static final Setting<MaxUnavailable> MAX_UNAVAILABLE =
             add(label(AVAILABILITY, "osmia.max-unavailable", MaxUnavailable.TYPE)
                     .flag("--max-unavailable").modes(Modes.REPLICATED)
-                    .describe("Updates, drains and backups wait if they would leave more replicas than this unready."
-                            + " Default for three or more slots with their own volumes: the parallelism of updates.",
+                    .describe(
+                            "Maximum number of unavailable replicas; updates, drains and backups wait rather than exceed it."
+                                    + " Default for three or more slots with their own volumes: the parallelism of updates.",
                             "1"));
 
     public static final Setting<NodeLossPolicy> ON_NODE_LOST = add(label(AVAILABILITY, "osmia.on-node-lost",
             ValueType.of("POLICY", NodeLossPolicy::parse, "replace", "keep"))
             .flag("--on-node-lost").byDefault("replace").modes(Modes.NO_JOBS)
-            .describe("For the tasks of a node that is DOWN: replace, keep, or replace-after=TIME.",
+            .describe("What happens to the tasks of a node that is DOWN: replace, keep, or replace-after=TIME.",
                     "replace-after=10m"));
 
     /** Rule 5.7; {@link StopDelay} has the default. */
     public static final Setting<Duration> STOP_DELAY = add(label(AVAILABILITY, "osmia.stop-delay", TIME)
             .flag("--stop-delay").modes(Modes.NO_JOBS)
             .refusedIf(spec -> StopDelay.of(spec).compareTo(StopDelay.LONGEST) > 0, "give at most 10m")
-            .describe("How long a task in a network runs on after it has lost its traffic, for proxies that poll."
-                    + " Default: 1s, or 20s with labels for Traefik.", "5s"));
+            .describe(
+                    "How long a task in a network keeps running after it is removed from load balancing, for proxies that poll."
+                            + " Default: 1s, or 20s with labels for Traefik.",
+                    "5s"));
 
     // Rules 5.15, 6.16
     public static final Setting<Probe> READY =
             add(label(PROBES, ProbeResults.READY_LABEL, ValueType.of("PROBE", ProbeLabels::parse))
                     .ofContainer().flag("--ready").modes(Modes.NO_JOBS)
-                    .describe("A task that fails this probe gets no new connections, and is not restarted for it."
-                            + " Forms: http[s]://[NAME]:PORT/PATH, tcp://:PORT, exec:COMMAND.", "http://:8080/ready"));
+                    .describe(
+                            "Readiness probe. A task that fails it gets no new connections, and is not restarted for it."
+                                    + " Forms: http[s]://[NAME]:PORT/PATH, tcp://:PORT, exec:COMMAND.",
+                            "http://:8080/ready"));
     public static final Setting<Probe> ROLE =
             add(label(PROBES, ProbeLabels.ROLE_PREFIX + Setting.ANY_NAME, READY.type())
                     .ofContainer().flag("--role", Kind.SHARED).modes(Modes.NO_JOBS)
                     .rule((_, spec) -> ProbeLabels.problemOfRoles(spec))
                     .refusedIf(spec -> spec.getEndpoint().getMode() == EndpointSpec.ResolutionMode.DNSRR,
                             "a role needs a virtual address; use the endpoint mode vip")
-                    .describe("The name NAME.SERVICE leads to the tasks that pass this probe.",
+                    .describe("The name NAME.SERVICE resolves to the tasks that pass this probe.",
                             "http://:8008/primary"));
     /** Rule 5.17. It is a label of the service, so adding it restarts no member. */
     public static final Setting<List<String>> EXCLUSIVE_ROLES =
@@ -211,22 +223,22 @@ public final class ServiceSettings {
             add(label(PROBES, "osmia.port-roles", ValueType.of("PORT=ROLE", PortRoles::parse))
                     .flag("--port-role", Kind.REPEATED).byDefault("").modes(Modes.NO_JOBS)
                     .rule(PortRoles::problem)
-                    .describe("This published port leads only to the tasks with this role.", "5432=primary"));
+                    .describe("Forward this published port only to the tasks with this role.", "5432=primary"));
 
     /** The cluster can have this label too, with the value disposable. */
     public static final Setting<String> VOLUMES = add(label(DATA, "osmia.volumes", oneOf("stay", "disposable"))
             .flag("--volume-policy")
-            .describe("stay: a task waits even for empty volumes and scratch folders."
-                    + " disposable: it runs anywhere, without its files.", "stay"));
+            .describe("stay: pin the task to its node, even for empty volumes and temporary folders."
+                    + " disposable: let it run on any node, without its files.", "stay"));
 
     public static final Setting<String> FIRST_NODE = add(label(DATA, "osmia.volumes.first-node", text("NODE_ID"))
-            .describe("The node with the service's data, as long as the cluster has no record of them.", "x3k9"));
+            .describe("The node with the service's data, until the cluster has recorded where the data is.", "x3k9"));
 
     /** Rule 4.9.8. */
     public static final Setting<String> FORMER_WRITERS = add(label(DATA, "osmia.volumes.former-writers",
             text("SERVICES"))
             .describe(
-                    "Set by 'stack up': services that have left the Compose file, and still write this one's volumes.",
+                    "Set by 'stack up': services that were removed from the Compose file, but still write to this service's volumes.",
                     "shop_db"));
 
     /** Executors read it from the container. */
@@ -237,7 +249,8 @@ public final class ServiceSettings {
     public static final Setting<String> VOLUME_WRITERS =
             add(label(DATA, "osmia.volumes.writers", oneOf("one", "several"))
                     .byDefault("one")
-                    .describe("several: other tasks and containers may write its volumes at the same time.",
+                    .describe(
+                            "several: other tasks and containers may write to the service's volumes at the same time.",
                             "several"));
 
     public static final Setting<DueTimes> BACKUP = add(label(DATA, "osmia.backup",
@@ -246,9 +259,9 @@ public final class ServiceSettings {
             .refusedIf(
                     spec -> !NamedVolumes.anyWritten(spec.getTask(), true)
                             || VOLUMES.find(spec).filter("disposable"::equals).isPresent(),
-                    "it needs a writable named local volume or folder that is not disposable")
+                    "backups need a writable named volume or bind mount that is not disposable")
             .describe(
-                    "Save the volumes with restic, at times as for a periodic job, in UTC. Their writers pause for a moment.",
+                    "Back up the volumes with restic on this cron schedule, in UTC. Tasks that write to them are paused briefly.",
                     "@daily"));
     public static final Setting<String> BACKUP_COMMAND = add(label(DATA, "osmia.backup.command", text("COMMAND"))
             .flag("--backup-command").byDefault("").needs(BACKUP)
@@ -258,15 +271,17 @@ public final class ServiceSettings {
     public static final Setting<Integer> BACKUP_KEEP = add(label(DATA, "osmia.backup.keep",
             matching("N", "[1-9][0-9]{0,5}", "give a number of backups, at least 1").map(Integer::valueOf))
             .flag("--backup-keep").byDefault("14").needs(BACKUP)
-            .describe("How many backups of each slot are kept.", "30"));
+            .describe("Number of backups to keep for each replica.", "30"));
 
     // Rule 3.3.7
 
     public static final Setting<DueTimes> SCHEDULE = add(label(PERIODIC, "osmia.schedule",
             ValueType.of("WHEN", when -> Schedule.dueTimes(when, ZoneOffset.UTC)))
             .flag("--schedule").modes(Modes.JOBS)
-            .describe("Run the job by the clock: five fields as in a crontab, or @hourly, @daily, @weekly, @monthly,"
-                    + " '@every 90s'.", "*/5 * * * *"));
+            .describe(
+                    "Run the job on a cron schedule: five fields as in a crontab, or @hourly, @daily, @weekly, @monthly,"
+                            + " '@every 90s'.",
+                    "*/5 * * * *"));
 
     public static final Setting<ZoneId> ZONE =
             add(label(PERIODIC, "osmia.schedule.zone", ValueType.of("ZONE", Schedule::zone))
@@ -276,13 +291,14 @@ public final class ServiceSettings {
     public static final Setting<String> OVERLAP =
             add(label(PERIODIC, "osmia.schedule.overlap", oneOf("skip", "queue", "replace").anyCase().stripped())
                     .flag("--schedule-overlap").byDefault("skip").needs(SCHEDULE)
-                    .describe("If the last run has not ended: skip the new run, queue it, or replace the last one.",
+                    .describe(
+                            "If the previous run has not finished: skip the new run, queue it, or replace the last one.",
                             "queue"));
 
     public static final Setting<String> MISSED =
             add(label(PERIODIC, "osmia.schedule.missed", oneOf("once", "skip").anyCase().stripped())
                     .flag("--schedule-missed").byDefault("once").needs(SCHEDULE)
-                    .describe("If the cluster had no leader at due times: run once, or skip them.", "skip"));
+                    .describe("If the cluster had no leader when a run was due: run once, or skip them.", "skip"));
 
     public static final Setting<Duration> TIMEOUT = add(label(PERIODIC, "osmia.schedule.timeout", TIME.stripped())
             .flag("--schedule-timeout").byDefault("0").needs(SCHEDULE)
@@ -291,7 +307,7 @@ public final class ServiceSettings {
     public static final Setting<Boolean> SUSPENDED =
             add(label(PERIODIC, "osmia.schedule.suspended", BOOLEAN.anyCase().stripped())
                     .flag("--schedule-suspended").byDefault("false").needs(SCHEDULE)
-                    .describe("Start no runs by the clock.", "true"));
+                    .describe("Suspend the schedule: start no scheduled runs.", "true"));
 
     // Rule 3.11.1
 
@@ -299,14 +315,14 @@ public final class ServiceSettings {
             add(label(SCALING, "osmia.autoscale", ValueType.of("SETTINGS", Autoscale::parse))
                     .flag("--autoscale").modes(Modes.REPLICATED).rule(Autoscale::problem)
                     .describe(
-                            "Set the replicas by load. Keys: min=1, max=N, cpu=70%, memory=80%, metric=NAME with target=N,"
-                                    + " tolerance=10%, the waits up=0s and down=5m, period=15s.",
+                            "Autoscale the replicas. Keys: min=1, max=N, cpu=70%, memory=80%, metric=NAME with target=N,"
+                                    + " tolerance=10%, the delays up=0s and down=5m, period=15s.",
                             Autoscale.EXAMPLE));
 
     /** It has its own label because it may contain commas. */
     public static final Setting<String> AUTOSCALE_QUERY = add(label(SCALING, "osmia.autoscale.query", text("QUERY"))
             .flag("--autoscale-query").byDefault("").needs(AUTOSCALE)
-            .describe("Text for the source of the metric; for metric=prometheus, a query for the load of the whole"
+            .describe("Query for the metric source; for metric=prometheus, a query for the load of the whole"
                     + " service.", "sum(queue_length)"));
 
     // Rule 4.2.5
@@ -314,7 +330,8 @@ public final class ServiceSettings {
     public static final Setting<List<String>> DEVICES =
             add(hostAccess("osmia.devices", ValueType.of("DEVICE", HostAccessLabels::parseDevices))
                     .flag("--device", Kind.SHARED).byDefault("").rule(HostAccessLabels::unreserved)
-                    .describe("Paths below /dev, CDI names, or resource:KIND for reserved generic resources.",
+                    .describe(
+                            "Devices for the containers: paths below /dev, CDI names, or resource:KIND for reserved generic resources.",
                             "/dev/dri,/dev/fuse"));
 
     public static final Setting<Boolean> PRIVILEGED = add(hostAccess("osmia.privileged", BOOLEAN)
@@ -341,7 +358,9 @@ public final class ServiceSettings {
     /** Rule 4.7. */
     public static final Setting<Integer> PRIORITY = add(label(PLACEMENT, "osmia.priority", Priority.TYPE)
             .flag("--priority").byDefault("0")
-            .describe("A task that fits on no node stops tasks of services with a lower priority.", "100"));
+            .describe(
+                    "Scheduling priority. A task that fits on no node preempts tasks of services with a lower priority.",
+                    "100"));
 
     /** The cluster can have this label and the next too. */
     public static final Setting<String> STRATEGY = add(label(PLACEMENT, "osmia.strategy", text("STRATEGY"))
@@ -351,7 +370,8 @@ public final class ServiceSettings {
                     "binpack"));
 
     public static final Setting<String> SHADOW = add(label(PLACEMENT, "osmia.strategy.shadow", text("NAME"))
-            .describe("Strategy whose choices are only compared with the real ones.", "binpack"));
+            .describe("Strategy to run in shadow mode: its choices are only compared with the real placements.",
+                    "binpack"));
 
     public static final Setting<Boolean> LIST_STARTING =
             add(label(NAMES, "osmia.list-starting-tasks", BOOLEAN.anyCase())
@@ -370,7 +390,7 @@ public final class ServiceSettings {
             .ofContainer().flag("--on-secret-renewal").byDefault("nothing")
             .refusedIf(spec -> !Modes.NO_JOBS.include(spec) && RenewalAction.of(spec.getTask()).restarts(),
                     "a job is not restarted; give a signal or nothing")
-            .describe("After a provider has renewed a secret's file: nothing, a signal, or a rolling restart.",
+            .describe("What happens after a provider has renewed a secret: nothing, a signal, or a rolling restart.",
                     "SIGHUP"));
 
     /** Executors read it. */
@@ -389,7 +409,7 @@ public final class ServiceSettings {
     // Rule 5.8
 
     public static final Setting<List<HttpRoute>> ROUTE = add(routes(HttpRoute.LABEL).flag("--route", Kind.REPEATED)
-            .describe("HTTPS requests for this host and path go to this port of the tasks.", "shop.example.org:80"));
+            .describe("Route HTTPS requests for this host and path to this port of the tasks.", "shop.example.org:80"));
 
     public static final Setting<List<HttpRoute>> PREVIEW_ROUTE =
             add(routes(HttpRoute.PREVIEW_LABEL).flag("--preview-route", Kind.REPEATED)
@@ -406,19 +426,24 @@ public final class ServiceSettings {
 
     public static final Setting<String> ROUTE_PROXY =
             add(label(ROUTES, HttpRoute.PROXY_LABEL, oneOf("true"))
-                    .describe("The tasks may connect to the routed ports of all services.", "true"));
+                    .describe("The tasks may connect to the routed ports of all services, as a reverse proxy needs to.",
+                            "true"));
 
     public static final Setting<String> DOCKER_SOCKET = add(socket(ACCESS, "osmia.docker-socket")
             .refusedIf(spec -> !DockerSocket.isMounted(spec.getTask()),
                     "it needs a bind mount with the source " + DockerSocket.PATH
                             + "; add the mount or remove the label")
-            .describe("The socket that a task gets for a bind mount of " + DockerSocket.PATH + ".", "viewer"));
+            .describe("The kind of Docker socket that a task gets for a bind mount of " + DockerSocket.PATH + ".",
+                    "viewer"));
 
     public static final Setting<String> DOCKER_SOCKET_MARK = add(socket(HIDDEN, "osmia.docker-socket.default")
-            .describe("The socket of a service in one of Docker's formats that chooses none.", "swarm"));
+            .describe("The default kind of Docker socket, for a service from a stack file or the Docker API.",
+                    "swarm"));
 
     public static final Setting<String> OLD_NETWORKS = add(label(HIDDEN, "osmia.docker-api.old-networks", text("true"))
-            .describe("The networks came in the member Networks, where the service's client looks for them.", "true"));
+            .describe(
+                    "Records that the client set the networks in the field Networks, so the Docker API returns them there.",
+                    "true"));
 
     public static final Setting<String> COMPOSE = add(label(HIDDEN, "osmia.stack.compose", oneOf("true"))
             .describe("The files of the service's stack are read as Docker Compose reads them.", "true"));
@@ -451,7 +476,7 @@ public final class ServiceSettings {
     private static <T> Setting.Builder<T> hostAccess(String key, ValueType<T> type) {
         return label(MACHINE, key, type).ofContainer()
                 .refusedIf(spec -> ExecutorNeed.of(spec.getTask()).hostProcess(),
-                        "devices, privileges and namespaces of the machine are settings of containers, not of osmia/host");
+                        "devices, privileges and namespaces of the machine only apply to containers, not to osmia/host");
     }
 
     private static Setting.Builder<String> socket(String topic, String key) {

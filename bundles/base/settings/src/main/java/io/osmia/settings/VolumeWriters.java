@@ -23,7 +23,7 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
     public static final String REMEDY = "if several writers are fine, set the label osmia.volumes.writers=several";
 
     /** The end of each warning about a second writer that the files have asked for. */
-    public static final String CAUTION = "that is fine for shared files, but destroys a database";
+    public static final String CAUTION = "that is fine for shared files, but can corrupt a database";
 
     /** Asks for the cluster only if the service has such mounts. */
     public static VolumeWriters of(ServiceSpec spec, Supplier<List<Cluster>> clusters) {
@@ -71,7 +71,7 @@ public record VolumeWriters(ServiceSpec spec, List<String> names) {
                 && Stream.of(spec.getUpdate(), spec.getRollback())
                         .anyMatch(config -> config.getOrder() == UpdateOrder.START_FIRST)
                                 ? Optional.of("a task of " + spec.getAnnotations().getName()
-                                        + " stops before its successor starts, despite"
+                                        + " stops before its replacement starts, despite"
                                         + " start-first, because it writes " + NamedVolumes.text(names) + "; " + REMEDY)
                                 : Optional.empty();
     }

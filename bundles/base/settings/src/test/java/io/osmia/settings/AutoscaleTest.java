@@ -48,7 +48,7 @@ class AutoscaleTest {
         "max=2,max=3,cpu=70% ~ max is given twice",
         "max=2,cpus=70% ~ 'cpus=70%' is not KEY=VALUE with one of the keys min, max",
         "^^ ~ '' is not KEY=VALUE",
-        "max=2,metric=queue ~ metric and target need each other",
+        "max=2,metric=queue ~ metric and target must be set together",
         "max=2,memory=80% ~ it has neither",
         "min=0,max=2,cpu=70% ~ min=0 needs metric=NAME",
         "max=2,cpu=70%,down=5 ~ down takes a time",

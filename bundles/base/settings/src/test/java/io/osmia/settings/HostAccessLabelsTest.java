@@ -19,11 +19,11 @@ class HostAccessLabelsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            devices    | /etc/shadow         | is no device below /dev
-            devices    | /dev/../etc/shadow  | is no device below /dev
-            devices    | /dev/dri/..         | is no device below /dev
-            devices    | /dev                | is no device below /dev
-            devices    | /dev/dri:x          | is no device below /dev
+            devices    | /etc/shadow         | is not a device below /dev
+            devices    | /dev/../etc/shadow  | is not a device below /dev
+            devices    | /dev/dri/..         | is not a device below /dev
+            devices    | /dev                | is not a device below /dev
+            devices    | /dev/dri:x          | is not a device below /dev
             devices    | resource:fpga       | needs a reservation of the generic resource fpga
             privileged | yes                 | use true or false
             shm-size   | lots                | write it like 512m

@@ -66,9 +66,9 @@ class ScheduleTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            osmia.schedule           | 0 0 30 2 *    | no year has this date; write it like
+            osmia.schedule           | 0 0 30 2 *    | this date never occurs; write it like
             osmia.schedule           | 0 */5 * * * * | no field for seconds
-            osmia.schedule           | 61 * * * *    | the minute '61' is no number from 0 to 59
+            osmia.schedule           | 61 * * * *    | the minute '61' is not a number from 0 to 59
             osmia.schedule           | */0 * * * *   | has a step of 0
             osmia.schedule           | 0 22-2 * * *  | the hour '22-2' ends before it begins
             osmia.schedule           | 0 0 * mon *   | no name such as jan

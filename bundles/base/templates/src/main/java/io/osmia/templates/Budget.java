@@ -18,7 +18,7 @@ final class Budget {
     void characters(int at, int count) {
         left -= count;
         if (left < 0) {
-            throw new Fault(at, "the template takes too much work");
+            throw new Fault(at, "the template is too expensive to evaluate");
         }
     }
 }

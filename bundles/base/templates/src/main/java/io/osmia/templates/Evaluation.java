@@ -83,7 +83,7 @@ final class Evaluation {
                     once(block, i, i);
                 }
             }
-            default -> throw new Fault(block.value().at(), "a range goes over a map or a number");
+            default -> throw new Fault(block.value().at(), "range needs a map or a number");
         }
     }
 
@@ -150,7 +150,7 @@ final class Evaluation {
             return Functions.call(call, arguments, budget);
         }
         if (arguments.size() != 1 || !(arguments.getFirst() instanceof String name)) {
-            throw new Fault(call.at(), "this function takes one text", call.function());
+            throw new Fault(call.at(), "this function takes one string", call.function());
         }
         byte[] found = lookup.find(name)
                 .orElseThrow(() -> new Fault(call.at(), "this " + call.function() + " is not among those of the task"));

@@ -105,14 +105,14 @@ final class Functions {
         if (value instanceof String text) {
             return text;
         }
-        throw new Fault(at, "the first argument has to be a text");
+        throw new Fault(at, "the first argument must be a string");
     }
 
     private static long length(int at, Object value) {
         return switch (value) {
             case String text -> text.getBytes(StandardCharsets.UTF_8).length;
             case Map<?, ?> map -> map.size();
-            default -> throw new Fault(at, "only a text or a map has a length");
+            default -> throw new Fault(at, "only a string or a map has a length");
         };
     }
 
@@ -124,7 +124,7 @@ final class Functions {
                 byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
                 yield (long) Byte.toUnsignedInt(bytes[position(at, position, bytes.length - 1)]);
             }
-            default -> throw new Fault(at, "only a map has an index of text, and only a text one of numbers");
+            default -> throw new Fault(at, "index needs a string key for a map, or a number for a string");
         };
     }
 

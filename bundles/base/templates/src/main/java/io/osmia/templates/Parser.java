@@ -250,7 +250,7 @@ final class Parser {
     /** A character is the number of its code point, as in Go. */
     private static Long character(Token token) {
         if (token.text().codePointCount(0, token.text().length()) != 1) {
-            throw new Fault(token.at(), "single quotes hold one character; a text has double quotes");
+            throw new Fault(token.at(), "single quotes hold one character; a string needs double quotes");
         }
         return (long) token.text().codePointAt(0);
     }

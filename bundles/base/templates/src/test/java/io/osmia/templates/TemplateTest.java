@@ -105,7 +105,7 @@ class TemplateTest {
         "{{\"a}} ~ 3: a string is not closed",
         "{{\"\\z\"}} ~ 4: this escape sequence does not exist: \\z",
         "{{\"\\xff\"}} ~ 4: this escape sequence is not a character: \\xff",
-        "{{'ab'}} ~ 3: single quotes hold one character; a text has double quotes",
+        "{{'ab'}} ~ 3: single quotes hold one character; a string needs double quotes",
         "{{.Service.Name 1}} ~ 3: only a function takes arguments: .Service",
         "{{/* a}} ~ 1: a comment is not closed",
         "{{define `a`}}{{end}} ~ 3: this action is not supported: define",
@@ -210,6 +210,6 @@ class TemplateTest {
     @Test
     void aValueThatPrintfReadsManyTimesCountsAsWork() {
         assertThatThrownBy(() -> expand("{{printf `" + "%.0[1]s".repeat(5000) + "` `" + "a".repeat(50_000) + "`}}"))
-                .hasMessageContaining("too much work");
+                .hasMessageContaining("too expensive to evaluate");
     }
 }

@@ -40,7 +40,8 @@ public final class EnvFile {
             }
             if (QUOTED.matcher(variable).matches()) {
                 warnings.accept(
-                        where + "the quotes are part of the value of " + key + "; leave them out unless that is meant");
+                        where + "the quotes are part of the value of " + key
+                                + "; leave them out unless that is intended");
             }
             if (equals >= 0) {
                 variables.add(variable);

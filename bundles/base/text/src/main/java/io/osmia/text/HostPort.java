@@ -42,8 +42,8 @@ public record HostPort(String host, int port) {
             return "this machine has no such address, give another";
         }
         return refusal.startsWith("Permission denied")
-                ? "this port is for root, give another address"
-                : "stop what listens there, or give another address";
+                ? "only root may use this port, give another address"
+                : "stop the program that listens there, or give another address";
     }
 
     /** Whether the host stands for all interfaces. A machine that connects to such an address reaches itself. */

@@ -59,7 +59,7 @@ public final class TextFile {
             if (line.indexOf(0) >= 0) {
                 // A conversion of the whole file would garble the lines before this one.
                 throw new EncodingException(number,
-                        "this has a NUL, so it is binary data, or UTF-16 without a byte order mark; "
+                        "the file contains a NUL byte, so it is binary data, or UTF-16 without a byte order mark; "
                                 + (number == 1 ? "save it as UTF-8, or convert it with 'iconv -f UTF-16LE -t UTF-8'"
                                         : "write the lines from here on again, in the encoding of the first ones"));
             }

@@ -30,8 +30,8 @@ class HostPortTest {
 
     @Test
     void aRefusalToListenHasItsWayOut() {
-        assertThat(HostPort.remedy("Address already in use")).startsWith("stop what listens there");
+        assertThat(HostPort.remedy("Address already in use")).startsWith("stop the program that listens there");
         assertThat(HostPort.remedy("Cannot assign requested address")).startsWith("this machine has no such address");
-        assertThat(HostPort.remedy("Permission denied")).startsWith("this port is for root");
+        assertThat(HostPort.remedy("Permission denied")).startsWith("only root may use this port");
     }
 }

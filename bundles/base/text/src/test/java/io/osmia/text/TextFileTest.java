@@ -52,7 +52,7 @@ class TextFileTest {
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
     void aWideEncodingWithoutAMarkIsRefused(String name) {
         assertThatThrownBy(() -> TextFile.text("PW=Zürich\n".getBytes(Charset.forName(name))))
-                .hasMessageStartingWith("line 1: this has a NUL").hasMessageContaining("iconv -f UTF-16LE");
+                .hasMessageStartingWith("line 1: the file contains a NUL").hasMessageContaining("iconv -f UTF-16LE");
     }
 
     @Test

@@ -19,7 +19,7 @@ public final class IssuerUrls {
         String host = uri.getHost();
         if (host == null || !("https".equals(uri.getScheme())
                 || ("http".equals(uri.getScheme()) && Set.of("localhost", "127.0.0.1", "[::1]").contains(host)))) {
-            throw new IllegalArgumentException("'" + url + "' is no URL that begins with https://");
+            throw new IllegalArgumentException("'" + url + "' is not a URL that begins with https://");
         }
         return uri;
     }

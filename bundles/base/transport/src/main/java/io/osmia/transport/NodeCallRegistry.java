@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The open calls of one method on the leader, at most one for each node. Thread-safe. */
 public final class NodeCallRegistry<C extends NodeCall<?, ?>> {
 
-    public static final Status NOT_LEADING = Status.UNAVAILABLE.withDescription("this manager does not lead any more");
+    public static final Status NOT_LEADING = Status.UNAVAILABLE.withDescription("this manager is no longer the leader");
 
     // Additions and closing hold this object's lock.
     private final Map<String, C> calls = new ConcurrentHashMap<>();

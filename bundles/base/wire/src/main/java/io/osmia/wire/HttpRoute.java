@@ -67,7 +67,7 @@ public record HttpRoute(String host, String path, int port) {
         }
         if (!HOST.matcher(host).matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no host name, such as shop.example.org or shop.localhost");
+                    "'" + text + "' is not a host name, such as shop.example.org or shop.localhost");
         }
         return host;
     }

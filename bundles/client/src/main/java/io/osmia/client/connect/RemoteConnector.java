@@ -47,7 +47,7 @@ final class RemoteConnector {
         if (channel.isEmpty() && System.nanoTime() - start >= Dialer.CONNECT_BOUND.toNanos()) {
             throw new NotReachableException("no answer from " + place.address() + " within "
                     + Dialer.CONNECT_BOUND.toSeconds()
-                    + " s; see whether a firewall drops the packets or the manager is overloaded, then try again");
+                    + " s; check whether a firewall drops the packets or the manager is overloaded, then try again");
         }
         return channel.orElseThrow(() -> noManager(place.address(), place.certificates()));
     }
@@ -65,7 +65,7 @@ final class RemoteConnector {
         return connectToOne(address(address), tls)
                 .orElseThrow(() -> new NotReachableException(
                         "no manager at " + address + " has a certificate of the root in " + root
-                                + "; see whether it runs, and whether the root was rotated"));
+                                + "; check whether it is running, and whether the root was rotated"));
     }
 
     Channel connectToCluster(Path certificates) {
@@ -119,8 +119,8 @@ final class RemoteConnector {
             return new NotReachableException("the certificate in " + certificates + " has expired at " + end
                     + "; log in again, or get a new one with 'osmia cluster certificate' on a manager");
         }
-        return new NotReachableException("no manager at " + address + " that takes the certificate in " + certificates
-                + "; see whether it runs, is a manager of the same cluster, and whether the certificate"
+        return new NotReachableException("no manager at " + address + " that accepts the certificate in " + certificates
+                + "; check whether it is running, is a manager of the same cluster, and whether the certificate"
                 + " is older than a rotation of the root");
     }
 

@@ -59,19 +59,20 @@ final class SocketConnector {
         if (UnixSockets.isTooLong(socket)) {
             throw new NotReachableException(Reason.UNUSABLE_SOCKET,
                     "socket path " + socket + " has " + UnixSockets.length(socket)
-                            + " bytes, a unix socket takes " + UnixSockets.LONGEST_PATH + "; name a shorter one");
+                            + " bytes, the limit for a unix socket is " + UnixSockets.LONGEST_PATH
+                            + "; use a shorter path");
         }
         if (Files.exists(socket) ? !Files.isWritable(socket) : !mayLookInto(socket.getParent())) {
             throw forbidden(socket);
         }
         if (!Files.exists(socket) && isRunning(socket.resolveSibling("node.lock"))) {
             throw new NotReachableException("the node of " + socket + " runs without this socket: " + (isWorker(socket)
-                    ? "it is a worker, which has none; ask a manager"
-                    : "it is still starting, try again in a few seconds; if this lasts, its log says why"
+                    ? "it is a worker, which has no control socket; run the command on a manager"
+                    : "it is still starting, try again in a few seconds; if this persists, its log says why"
                             + (LocalSockets.hasUnit() ? " ('journalctl -u osmia')" : "")));
         }
         if (!Files.exists(socket)) {
-            throw unreachable(socket, "no such socket; a worker has none");
+            throw unreachable(socket, "no such socket; workers have no control socket");
         }
     }
 

@@ -50,7 +50,7 @@ public final class MissingVolumes {
                 .map(name -> "no node has the external volume " + name
                         + (silent.isEmpty() ? "" : ", but " + String.join(", ", silent) + " did not answer")
                         + ", so service " + spec.getAnnotations().getName()
-                        + " would start on an empty one; let its machine join, or run"
+                        + " would start on an empty one; join the machine that has it, or run"
                         + " 'docker volume create " + name + "' on a node")
                 .toList();
     }
@@ -71,7 +71,7 @@ public final class MissingVolumes {
             return ExpectedStatus.emptyOn(() -> NodeEngines.of(client).ask(EngineCall.request("", "GET", "/volumes")),
                     Status.Code.PERMISSION_DENIED).orElse(List.of());
         } catch (IOException e) {
-            throw Status.UNAVAILABLE.withDescription("the nodes cannot be asked for their volumes: " + e.getMessage())
+            throw Status.UNAVAILABLE.withDescription("cannot query the nodes for their volumes: " + e.getMessage())
                     .asRuntimeException();
         }
     }

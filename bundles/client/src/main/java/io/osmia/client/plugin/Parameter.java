@@ -32,7 +32,8 @@ public record Parameter(String name, Kind kind, String label, String description
     public Parameter {
         boolean argument = kind == Kind.ARGUMENT || kind == Kind.ARGUMENTS;
         if (!name.matches(argument ? "[A-Z][A-Z0-9_=-]*" : "--[a-z][a-z0-9-]*")) {
-            throw new IllegalArgumentException("'" + name + "' is no name such as " + (argument ? "NAME" : "--name"));
+            throw new IllegalArgumentException(
+                    "'" + name + "' is not a name such as " + (argument ? "NAME" : "--name"));
         }
         if (name.matches("--(help|version|socket|host|tls|certificates)")) {
             throw new IllegalArgumentException(name + " is a flag of all commands; choose another name");

@@ -93,8 +93,8 @@ public final class Syntax {
 
     /** Adds {@code --quiet} and {@code --format}, which print the first column of a table, or JSON. */
     public Syntax listing() {
-        return flag("--quiet", "Only the first column.")
-                .option("--format", "table|json", "How to print: table (default) or json.", "table", "json");
+        return flag("--quiet", "Print only the first column.")
+                .option("--format", "table|json", "Output format: table (default) or json.", "table", "json");
     }
 
     private Syntax with(Parameter parameter) {

@@ -46,9 +46,9 @@ public sealed interface UpdateOutcome {
             case PAUSED, ROLLED_BACK -> new Failed(state.getUpdateStatus().getState() == UpdateStatus.UpdateState.PAUSED
                     ? "its new tasks have failed" + error
                     : "its update was rolled back");
-            case ENDED -> new Failed("its tasks have ended" + error);
+            case ENDED -> new Failed("its tasks have exited" + error);
             case PENDING, PROMOTABLE ->
-                overdue ? new Failed("its tasks do not run after five minutes" + error) : new Pending();
+                overdue ? new Failed("its tasks are not running after five minutes" + error) : new Pending();
         };
     }
 

@@ -89,7 +89,7 @@ public final class Reboots {
     /** {@return a text that names the first node that is not present} */
     public static Optional<String> absence(List<Node> nodes) {
         return nodes.stream().filter(node -> !isPresent(node)).findFirst()
-                .map(node -> "node " + NodeName.of(node) + " is away");
+                .map(node -> "node " + NodeName.of(node) + " is down");
     }
 
     /** {@return what the drain of a node would do to each service that it affects} */
@@ -120,7 +120,7 @@ public final class Reboots {
         }
         return allowUnavailable ? Optional.empty()
                 : staying(node, plan).stream().findFirst().map(service -> service
-                        + " would have too few ready tasks without it; spread them, loosen its limit, or reboot with --allow-unavailable");
+                        + " would have too few ready tasks without this node; spread them over more nodes, raise osmia.max-unavailable, lower osmia.min-running, or reboot with --allow-unavailable");
     }
 
     /** {@return the services that have more running slots on the node than the plan stops there, since their limits forbid it} */

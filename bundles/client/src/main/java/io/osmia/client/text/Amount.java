@@ -39,7 +39,7 @@ public final class Amount {
         try {
             return bytes.setScale(0, RoundingMode.DOWN).longValueExact();
         } catch (ArithmeticException e) {
-            throw new IllegalArgumentException("invalid size: '" + text + "' is more than any machine has");
+            throw new IllegalArgumentException("invalid size: '" + text + "' is too large");
         }
     }
 

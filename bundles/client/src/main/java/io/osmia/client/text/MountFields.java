@@ -78,7 +78,7 @@ public final class MountFields {
             case "volume-subpath" -> mount.getVolumeOptionsBuilder().setSubpath(value);
             case "tmpfs-size" -> mount.getTmpfsOptionsBuilder().setSizeBytes(Amount.bytes(value));
             case "tmpfs-mode" -> mount.getTmpfsOptionsBuilder().setMode(MountText.mode(value));
-            default -> throw malformed("there is no field '" + key + "', but type, src, dst, " + OPTIONS);
+            default -> throw malformed("there is no field '" + key + "'; valid fields: type, src, dst, " + OPTIONS);
         }
     }
 
@@ -89,7 +89,7 @@ public final class MountFields {
             case "disabled" -> options.setNonrecursive(true);
             case "writable" -> options.setReadonlynonrecursive(true);
             case "readonly" -> options.setReadonlyforcerecursive(true);
-            default -> throw malformed("bind-recursive is enabled, disabled, writable or readonly");
+            default -> throw malformed("bind-recursive must be enabled, disabled, writable or readonly");
         }
     }
 
@@ -107,7 +107,7 @@ public final class MountFields {
             throw malformed("type=tmpfs has no src");
         }
         if (type == Mount.Type.BIND && !mount.getSource().startsWith("/") && !mount.getSource().startsWith("{{")) {
-            throw malformed("the src of type=bind is a path of the node, which begins with /");
+            throw malformed("the src of type=bind must be an absolute path on the node");
         }
         if (type == Mount.Type.VOLUME && mount.getSource().startsWith("/")) {
             throw malformed("a path of the node needs type=bind");
@@ -127,7 +127,7 @@ public final class MountFields {
         List<E> known = Stream.of(all).filter(one -> !one.name().equals("UNRECOGNIZED")).toList();
         return known.stream().filter(one -> one.name().equalsIgnoreCase(value)).findFirst().orElseThrow(
                 () -> malformed(
-                        key + " is one of " + String.join(", ", known.stream().map(MountFields::word).toList())));
+                        key + " must be one of " + String.join(", ", known.stream().map(MountFields::word).toList())));
     }
 
     private static String word(Enum<?> constant) {
@@ -138,7 +138,7 @@ public final class MountFields {
         return switch (value == null ? "true" : value.toLowerCase(Locale.ROOT)) {
             case "true", "1" -> true;
             case "false", "0" -> false;
-            default -> throw malformed(key + " is true or false");
+            default -> throw malformed(key + " must be true or false");
         };
     }
 

@@ -62,7 +62,7 @@ record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapshot clust
                 .filter(network -> staying.containsKey(network.getId())
                         && !network.getSpec().getAnnotations().containsLabels(PredefinedNetworks.LABEL))
                 .map(network -> warning("network", network.getSpec().getAnnotations().getName(),
-                        "does not lead to the swarm's "
+                        "cannot reach the swarm's "
                                 + String.join(", ", staying.getOrDefault(network.getId(), Set.of()))
                                 + "; move them together, or use published ports"))
                 .toList();
@@ -97,14 +97,14 @@ record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapshot clust
         for (Service service : swarm.getServicesList()) {
             for (PortConfig port : service.getEndpoint().getPortsList()) {
                 int number = port.getPublishedPort();
-                String held = "stays with the swarm while " + name(service) + " runs there";
+                String held = "is held by the swarm while " + name(service) + " runs there";
                 if (number != 0 && (wanted.contains(text(port))
                         || !Set.of(name(service)).containsAll(publishers.getOrDefault(text(port), Set.of())))) {
                     findings.add(warning("port", text(port), ImportedSpecs.isTakenAtOnce(port)
-                            ? "leaves the swarm's " + name(service) + " as soon as the cluster publishes it"
+                            ? "is taken away from the swarm's " + name(service) + " as soon as the cluster publishes it"
                             : held));
                 } else if (chooses && number >= FIRST_DYNAMIC_PORT && number <= LAST_DYNAMIC_PORT) {
-                    findings.add(warning("port", text(port), "may be chosen for a port without a number, but " + held));
+                    findings.add(warning("port", text(port), "may be assigned as a dynamic port, but " + held));
                 }
             }
         }
@@ -121,7 +121,7 @@ record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapshot clust
                         .filter(mount -> mount.getType() == Mount.Type.VOLUME && !mount.getReadonly()
                                 && !mount.getSource().isEmpty())
                         .map(mount -> warning("volume", mount.getSource(),
-                                "has the same files for both; stop " + name(service)
+                                "is shared with the swarm; stop " + name(service)
                                         + " in the swarm before it starts here")))
                 .toList();
     }

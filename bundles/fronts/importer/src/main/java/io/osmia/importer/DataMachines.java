@@ -21,7 +21,7 @@ record DataMachines(Swarm swarm, Map<String, Node> joined) {
     Optional<String> obstacle(Service service) {
         List<String> absent = hostNames(service).stream().filter(name -> !joined.containsKey(name)).toList();
         return absent.isEmpty() ? Optional.empty()
-                : Optional.of("its data are on " + String.join(", ", absent)
+                : Optional.of("its data is on " + String.join(", ", absent)
                         + ", which has not joined; add that machine, or copy the data,"
                         + " import with --stopped, and scale the service up");
     }

@@ -185,7 +185,7 @@ final class ImportDiff {
         } else if (isStopped && withoutData.isPresent()) {
             report(source, Outcome.REFUSED, withoutData.get());
         } else if (isStopped && !existing.hasPreviousSpec()) { // with a previous spec, a user has stopped it
-            attempt(source, Outcome.UPDATE, "was imported stopped, and gets its tasks",
+            attempt(source, Outcome.UPDATE, "was imported stopped, and is started now",
                     ids -> UpdateServiceRequest.newBuilder()
                             .setServiceId(existing.getId())
                             .setServiceVersion(existing.getMeta().getVersion())
@@ -244,7 +244,7 @@ final class ImportDiff {
     }
 
     private static String differsIn(List<String> differences) {
-        return "exists with other " + String.join(", ", differences);
+        return "already exists with different " + String.join(", ", differences);
     }
 
     private void use(Source source, String existingId) {

@@ -110,7 +110,7 @@ final class ImportedSpecs {
             notes.add("constraints name the host instead of the node's id");
         }
         if (hasDynamicPort(portable)) {
-            notes.add("ports without a published number may get another one");
+            notes.add("dynamically assigned ports may change");
         }
         switch (original.getUpdateStatus().getState()) {
             case UPDATING, PAUSED, ROLLBACK_STARTED, ROLLBACK_PAUSED ->

@@ -85,7 +85,7 @@ class CertificateTest {
     @Test
     void aNameIsRevoked() {
         assertThat(cli.run("cluster", "certificate", "--revoke", "anna").out())
-                .isEqualTo("certificates of anna are refused from now on\n");
+                .isEqualTo("certificates of anna are revoked\n");
         assertThat(cli.manager.issued)
                 .containsExactly(RevokeClientCertificatesRequest.newBuilder().setName("anna").build());
         assertThat(cli.run("cluster", "certificate", "anna").err()).contains("give the folder");

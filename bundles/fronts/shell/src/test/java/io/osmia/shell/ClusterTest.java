@@ -137,7 +137,7 @@ class ClusterTest {
                         .build()));
         cli.control.changes.clear();
         cli.control.late.set(9);
-        fails(1, "update out of sequence: it was changed meanwhile; try again",
+        fails(1, "update out of sequence: the object was changed in the meantime; try again",
                 "cluster", "join-token", "worker", "--rotate");
     }
 
@@ -197,8 +197,8 @@ class ClusterTest {
 
     @Test
     void theUnlockKeyIsShownAndRotated() {
-        fails(1, "the managers are not locked", "cluster", "unlock-key");
-        fails(1, "the managers are not locked", "cluster", "unlock-key", "--rotate");
+        fails(1, "autolock is off", "cluster", "unlock-key");
+        fails(1, "autolock is off", "cluster", "unlock-key", "--rotate");
         assertThat(cli.control.changes).isEmpty();
         cli.manager.unlockKey = keyBytes();
         cli.prints(KEY + "\n", "cluster", "unlock-key", "-q");
@@ -293,7 +293,7 @@ class ClusterTest {
         cli.prints("node2id\n", "cluster", "leader", "two");
         assertThat(cli.manager.transfers)
                 .containsExactly(TransferLeadershipRequest.newBuilder().setNodeId("node2id").build());
-        fails(1, "node two leads already", "cluster", "leader", "two");
+        fails(1, "node two is already the leader", "cluster", "leader", "two");
         fails(1, "node three is not a manager; 'osmia node promote three' makes it one", "cluster", "leader", "three");
         Node.Builder three = cli.control.nodes.get(2).toBuilder();
         three.getSpecBuilder().setDesiredRole(NodeRole.MANAGER);
@@ -349,7 +349,7 @@ class ClusterTest {
     void aBackupNeedsAKeyUnlessItIsMeantToBeInClear() {
         Path file = cli.folder().resolve("backup");
         cli.manager.backup.add(ByteString.copyFromUtf8("state"));
-        fails(1, "a backup has all secrets, and the cluster has no key", "cluster", "backup", file.toString());
+        fails(1, "a backup contains all secrets, and the cluster has no key", "cluster", "backup", file.toString());
         assertThat(file).doesNotExist();
     }
 

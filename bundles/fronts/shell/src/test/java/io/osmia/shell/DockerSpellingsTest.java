@@ -107,7 +107,7 @@ class DockerSpellingsTest {
             --mount src=/a,dst=/b i | needs type=bind
             --mount dst=/b,"volume-opt=a=b i | quotes are not closed
             --mount dst=/b, i | a field is empty
-            --mount type=nfs,dst=/b i | type is one of bind, volume
+            --mount type=nfs,dst=/b i | type must be one of bind, volume
             --add-host db i | write it as db:10.0.0.5
             --host manager:4242 i | --host needs --certificates
             --entrypoint a --command b i | either --command or --entrypoint

@@ -123,18 +123,18 @@ class ErrorsTest {
                 .withDescription("Permission denied: unauthorized peer role: rpc error: code = PermissionDenied desc ="
                         + " Permission denied: node anna was removed from swarm");
         assertThat(fails(1, "network", "create", "back"))
-                .isEqualTo("the certificate of anna is not accepted any more: it was revoked, or the node removed");
+                .isEqualTo("the certificate of anna is not accepted any more: it was revoked, or the node was removed");
     }
 
     @Test
     void aNameThatIsTakenIsSaid() {
         cli.control.refusal = Status.UNKNOWN.withDescription("name conflicts with an existing object");
         assertThat(fails(1, "network", "create", "back"))
-                .isEqualTo("network back already exists; take another name");
+                .isEqualTo("network back already exists; choose another name");
         assertThat(fails(1, "service", "create", "--name", "web", "--image", "i"))
-                .isEqualTo("service web already exists; take another name");
+                .isEqualTo("service web already exists; choose another name");
         assertThat(fails(1, "volume", "create", "--driver", "d", "data"))
-                .isEqualTo("volume data already exists; take another name");
+                .isEqualTo("volume data already exists; choose another name");
     }
 
     @Test
@@ -153,10 +153,10 @@ class ErrorsTest {
     /** Each row has the node's status and description, and the expected exit code and message. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            UNKNOWN | | 1 | this was not carried out: the leader changed, or was too busy; try again
-            UNKNOWN | ' (the log did not advance for 30 s)' | 1 | this was not carried out: the leader changed, or was too busy; try again
-            UNAVAILABLE | ' (outcome unknown: the next leader may still commit it; look before trying again)' | 3 | this may or may not have been carried out: the leader changed, or was too busy; check the result before you try again
-            FAILED_PRECONDITION | | 1 | this may or may not have been carried out: the leader changed, or was too busy; check the result before you try again
+            UNKNOWN | | 1 | this was not applied: the leader changed, or was too busy; try again
+            UNKNOWN | ' (the log did not advance for 30 s)' | 1 | this was not applied: the leader changed, or was too busy; try again
+            UNAVAILABLE | ' (outcome unknown: the next leader may still commit it; look before trying again)' | 3 | this may or may not have been applied: the leader changed, or was too busy; check the result before you try again
+            FAILED_PRECONDITION | | 1 | this may or may not have been applied: the leader changed, or was too busy; check the result before you try again
             """)
     void whileTheLeaderChangesItIsSaidWhetherToTryAgain(Status.Code code, String more, int exit, String said) {
         cli.control.refusal = code.toStatus()
@@ -189,7 +189,8 @@ class ErrorsTest {
     void aSocketThatIsNotThereIsNamed() {
         Path socket = cli.folder().resolve("none");
         assertThat(fails(3, "--socket", socket.toString(), "node", "ls"))
-                .startsWith("no node at " + socket + " (no such socket; a worker has none); is one running?")
+                .startsWith(
+                        "no node at " + socket + " (no such socket; workers have no control socket); is one running?")
                 .contains("osmia quickstart")
                 .contains("osmia node --state-dir DIR");
     }
@@ -216,7 +217,8 @@ class ErrorsTest {
 
     @Test
     void aSocketPathThatNoKernelTakesIsRefusedBeforeItIsTried() {
-        assertThat(fails(3, "-s", "/" + "x".repeat(107), "node", "ls")).contains("108 bytes, a unix socket takes 107");
+        assertThat(fails(3, "-s", "/" + "x".repeat(107), "node", "ls"))
+                .contains("108 bytes, the limit for a unix socket is 107");
     }
 
     @Test

@@ -71,8 +71,8 @@ class EventsTest {
                 Object.newBuilder().setTask(db));
         cli.control.nodes.add(Samples.node("node1id", "one", NodeStatus.State.READY));
 
-        assertThat(cli.run("events").out()).contains("web.3  t1  RUNNING on one, gives way to db.1",
-                "db.1  t2  ASSIGNED on one, takes the room of web.3");
+        assertThat(cli.run("events").out()).contains("web.3  t1  RUNNING on one, is preempted by db.1",
+                "db.1  t2  ASSIGNED on one, preempts web.3");
     }
 
     @Test
@@ -193,7 +193,7 @@ class EventsTest {
         "colour=red | 2 | there is no filter 'colour=red'; write KEY=VALUE, with one of the keys type, event,",
         "web | 2 | there is no filter 'web'",
         "name= | 2 | there is no filter 'name='",
-        "event=start | 2 | there is no event 'start'; there are create, update and remove",
+        "event=start | 2 | there is no event 'start'; valid events: create, update and remove",
         "service=web | 1 | service web not found"})
     void whatSelectsNothingIsRefused(String filter, int code, String message) {
         Cli.Result result = cli.run("events", "--filter", filter);

@@ -134,7 +134,7 @@ final class FakeNodePlugins extends NodePluginsGrpc.NodePluginsImplBase {
                     giver.onCompleted();
                 } else {
                     giver.onError(Status.FAILED_PRECONDITION
-                            .withDescription("node " + node + " is away")
+                            .withDescription("node " + node + " is unreachable")
                             .asException());
                 }
             }

@@ -80,7 +80,7 @@ class FilterTest {
     void aFilterThatThereIsNotIsRefusedWithThoseThatThereAre() {
         Cli.Result result = cli.run("node", "ls", "--filter", "roel=manager");
         assertThat(result.code()).isEqualTo(2);
-        assertThat(result.err()).isEqualTo("osmia: there is no filter roel; did you mean 'role'? (there are"
+        assertThat(result.err()).isEqualTo("osmia: there is no filter roel; did you mean 'role'? (valid filters:"
                 + " availability, id, label, membership, name, role, state)\n");
         assertThat(cli.run("node", "ls", "--filter", "manager").err()).contains("write it as name=web");
     }

@@ -129,8 +129,9 @@ class JobTest {
         Cli.Result result = runAgain();
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err())
-                .endsWith("osmia: job sum has ended with 2 of 3 tasks completed, and its restart policy starts no other"
-                        + " task: sum.1 (FAILED: task: non-zero exit (3)); see 'osmia service ps --all sum'\n");
+                .endsWith(
+                        "osmia: job sum has ended with 2 of 3 tasks completed, and its restart policy does not restart it"
+                                + ": sum.1 (FAILED: task: non-zero exit (3)); see 'osmia service ps --all sum'\n");
         assertThat(cli.now().getEpochSecond()).isEqualTo(Cli.NOW + 6);
     }
 
@@ -150,8 +151,8 @@ class JobTest {
         Task former = task("old", sum, 1, TaskState.RUNNING);
         cli.control.tasks.add(former.toBuilder().clearJobIteration().build());
         assertThat(runAgain().err())
-                .startsWith("0 of 3 tasks completed; tasks of the run before have to stop first\n")
-                .contains("missing: tasks of the run before have not stopped yet");
+                .startsWith("0 of 3 tasks completed; tasks of the previous run have to stop first\n")
+                .contains("missing: tasks of the previous run have not stopped yet");
     }
 
     @Test

@@ -73,7 +73,7 @@ class NodeTest {
         cli.control.tasks.add(task.build());
         Instant start = cli.now();
         assertThat(cli.run("node", "drain", "--wait", "--deadline", "2s", "two").err())
-                .contains("has not ended within 2s");
+                .contains("has not finished within 2s");
         return Duration.between(start, cli.now());
     }
 
@@ -135,7 +135,7 @@ class NodeTest {
     void aRefusalThatNamesNoNodeIsToldWithItAndWithWhatToDo() {
         cli.control.refusal = Status.NOT_FOUND.withDescription("can't find manager in raft memberlist");
         fails("can't find manager in raft memberlist: node one has not joined the managers yet. Try again later; "
-                + "if it is lost for good, 'osmia node rm --force one' removes it", "node", "demote", "one");
+                + "if it is permanently lost, 'osmia node rm --force one' removes it", "node", "demote", "one");
         cli.control.refusal = Status.FAILED_PRECONDITION.withDescription(
                 "attempting to demote the last manager of the swarm");
         fails("attempting to demote the last manager of the swarm: node one; promote another one first",

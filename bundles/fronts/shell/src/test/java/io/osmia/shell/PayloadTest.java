@@ -94,7 +94,7 @@ class PayloadTest {
         config.getSpecBuilder().setData(ByteString.copyFrom(new byte[] {(byte) 0xff, 0, 27}));
         cli.control.configs.set(0, config.build());
         assertThat(cli.run("config", "inspect", "conf").out()).endsWith(
-                "Data    : no text; --format json has it in base64\n");
+                "Data    : binary data; --format json has it in base64\n");
     }
 
     @Test

@@ -98,7 +98,7 @@ class PlanFlagsTest {
                   ~ availability: ACTIVE -> DRAIN
 
                 tasks of web: 0 created, 1 replaced, 0 stopped, in 1 wave
-                  running: 2 now, at least 1 meanwhile, 1 at the end
+                  running: 2 now, at least 1 during the change, 1 at the end
                   wave 1: replace slot 2 (one -> no node)
                   short: 1 of 2 tasks would run
                     1 pending: no suitable node

@@ -44,7 +44,7 @@ class PluginTest {
         assertThat(cli.run("plugin", "update", jar.toString()).out())
                 .isEqualTo(
                         "executor process 1.0.1 is active in place of 1.0.0; 200 workloads were handed over, none was"
-                                + " touched\n");
+                                + " restarted\n");
         assertThat(cli.asked).containsExactly(PluginInstall.newBuilder().setUpdate(true).build(), SIZE + " bytes");
     }
 

@@ -159,7 +159,7 @@ class QuickstartTest {
         launcher("echo '2026 SEVERE  node: port is taken'; printf '\\tat somewhere\\n'; echo '2026 INFO bye'");
         Cli.Result result = run();
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.err()).contains("osmia: the node ended: 2026 SEVERE  node: port is taken (its log: ");
+        assertThat(result.err()).contains("osmia: the node exited: 2026 SEVERE  node: port is taken (its log: ");
     }
 
     @Test
@@ -167,7 +167,7 @@ class QuickstartTest {
         Files.createDirectories(state);
         Files.writeString(state.resolve("mine"), "x");
         assertThat(run().code()).isEqualTo(1);
-        assertThat(run().err()).contains("was not made by quickstart");
+        assertThat(run().err()).contains("was not created by quickstart");
         assertThat(run("--stop").code()).isEqualTo(1);
         assertThat(state.resolve("mine")).hasContent("x");
         assertThat(state).isDirectoryNotContaining(file -> !file.endsWith("mine"));
@@ -178,7 +178,7 @@ class QuickstartTest {
         state = cli.folder().resolve("x".repeat(100));
         Cli.Result result = run();
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.err()).contains("a unix socket takes 107");
+        assertThat(result.err()).contains("a unix socket is 107");
         assertThat(state).doesNotExist();
     }
 

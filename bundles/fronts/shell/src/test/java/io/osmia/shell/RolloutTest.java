@@ -88,8 +88,8 @@ class RolloutTest {
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.out()).isEqualTo("one: executor process 2.0.0 is active in place of 1.0.0\n");
         assertThat(result.err())
-                .isEqualTo("osmia: node three: it does not start; stopped there, not touched: two; done: one;"
-                        + " 'osmia plugin rollback --all --version 2.0.0 process' takes it back\n");
+                .isEqualTo("osmia: node three: it does not start; stopped there, not changed: two; done: one;"
+                        + " 'osmia plugin rollback --all --version 2.0.0 process' rolls it back\n");
     }
 
     @Test
@@ -109,11 +109,12 @@ class RolloutTest {
         Cli.Result result = run("plugin", "update", "--all", jar.toString());
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err())
-                .startsWith("osmia: node two: it is DOWN; node id-two is away; nothing was changed on any node: ");
+                .startsWith(
+                        "osmia: node two: it is DOWN; node id-two is unreachable; nothing was changed on any node: ");
         assertThat(cli.nodePlugins.asked).isEmpty();
         Cli.Result others = run("plugin", "update", "--all", "--on-failure", "continue", jar.toString());
         assertThat(others.out()).contains("one: ", "three: ");
-        assertThat(others.err()).contains("node two: it is DOWN; node id-two is away; done: one, three");
+        assertThat(others.err()).contains("node two: it is DOWN; node id-two is unreachable; done: one, three");
     }
 
     @Test
@@ -134,7 +135,7 @@ class RolloutTest {
                 .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
         cli.nodePlugins.plugins.put("id-one", plugin("2.0.0").toBuilder().setDigest(digest).build());
         assertThat(run("plugin", "update", "--all", jar.toString()).out())
-                .startsWith("one: this jar is active there already\n");
+                .startsWith("one: this jar is already active there\n");
         assertThat(cli.nodePlugins.asked).hasSize(2);
         cli.nodePlugins.plugins.replaceAll((id, any) -> plugin("2.0.0").toBuilder().setDigest(digest).build());
         assertThat(run("plugin", "update", "--all", jar.toString()).out()).hasLineCount(3);
@@ -159,7 +160,7 @@ class RolloutTest {
     void removeTakesItAwayWhereItIs() {
         cli.nodePlugins.plugins.put("id-one", plugin("1.0.0").toBuilder().setState("refused").build());
         assertThat(run("plugin", "remove", "--all", "process").out())
-                .contains("one: passed over, the plugin is not active there", "two: executor process 1.0.0 is removed");
+                .contains("one: skipped, the plugin is not active there", "two: executor process 1.0.0 is removed");
         assertThat(cli.nodePlugins.asked).containsExactly("id-three REMOVE", "id-two REMOVE");
     }
 
@@ -170,7 +171,7 @@ class RolloutTest {
         assertThat(table.lines().findFirst().orElseThrow())
                 .matches("Node +Name +Kind +Version +State +File +Message *");
         assertThat(table).containsPattern("one +process +executor +1.0.0 +active").containsPattern(
-                "two +away +node id-two is away");
+                "two +away +node id-two is unreachable");
         assertThat(run("plugin", "ls", "--node", "one", "--format", "json").out()).contains("id-one");
         assertThat(run("plugin", "inspect", "--node", "three", "process").out()).contains("1.0.0");
     }
@@ -214,8 +215,8 @@ class RolloutTest {
         assertThat(result.out()).isEqualTo("one: executor process 2.0.0 is active in place of 1.0.0\n");
         assertThat(result.err())
                 .isEqualTo(
-                        "osmia: nothing more is heard of the rollout: it does not lead any more; done: one; not heard"
-                                + " of: three, two; 'osmia plugin ls --all' shows what was done, and the same command again does"
+                        "osmia: the connection to the rollout was lost: it does not lead any more; done: one; no result from"
+                                + ": three, two; 'osmia plugin ls --all' shows what was done, and running the command again does"
                                 + " the rest\n");
     }
 

@@ -290,7 +290,7 @@ class ServiceFlagsTest {
     @Test
     void flagsThatJobsDoNotHaveAreRefused() {
         String noUpdates =
-                "osmia: --update-* and --rollback-* are not for jobs: a change of a job runs it again as a whole";
+                "osmia: --update-* and --rollback-* do not apply to jobs: an update runs the whole job again";
         assertThat(refused("--mode", "replicated-job", "--update-delay", "1s")).isEqualTo(noUpdates);
         assertThat(refused("--mode", "global-job", "--rollback-parallelism", "1")).isEqualTo(noUpdates);
         assertThat(refused("--mode", "global-job", "--replicas", "2"))

@@ -70,7 +70,7 @@ class StackRemovalTest {
 
         assertThat(result.code()).isZero();
         assertThat(result.err())
-                .isEqualTo("shop_db.1 waits for its workload to exit; its stop_grace_period is 10m\n");
+                .isEqualTo("shop_db.1 waits for its container or process to exit; its stop_grace_period is 10m\n");
     }
 
     @Test

@@ -65,10 +65,10 @@ class TaskExecTest {
 
     @Test
     void whatIsRefusedIsSaidWithTheReason() {
-        cli.execs.refusal = "executor acme cannot run programs beside a task";
+        cli.execs.refusal = "executor acme does not support exec";
         Cli.Result result = cli.run("task", "exec", "t1", "true");
         assertThat(result.code()).isEqualTo(1);
-        assertThat(result.err()).contains("executor acme cannot run programs beside a task");
+        assertThat(result.err()).contains("executor acme does not support exec");
         assertThat(cli.run("task", "exec", "t1").code()).as("no program").isEqualTo(2);
         assertThat(cli.run("task", "exec", "-it", "t1", "sh").err()).contains("--tty needs a terminal");
     }

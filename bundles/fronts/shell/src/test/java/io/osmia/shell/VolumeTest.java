@@ -185,7 +185,7 @@ class VolumeTest {
         cli.atTerminal = true;
         String pending = """
                 volume data is being removed; its driver has not confirmed it yet; --force
-                forgets it, and leaves its data
+                removes it from the cluster, and keeps its data
                 """;
         cli.prints(pending, "volume", "rm", "data");
         cli.prints(pending, "volume", "rm", "data");

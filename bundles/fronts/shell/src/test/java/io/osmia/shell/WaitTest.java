@@ -71,7 +71,7 @@ class WaitTest {
         Cli.Result result = update();
         assertThat(result.code()).isEqualTo(1);
         assertThat(result.err())
-                .contains("web has ended and its restart policy starts no other task: web.1 (REJECTED: command 'x'");
+                .contains("web has exited and its restart policy does not restart it: web.1 (REJECTED: command 'x'");
         assertThat(result.err()).doesNotContain("still trying");
         assertThat(cli.now().getEpochSecond()).isEqualTo(Cli.NOW + 2);
     }
@@ -130,7 +130,7 @@ class WaitTest {
                 1 of 1 tasks run; watching them for 5 s
                 0 of 1 tasks run
                   web.1: waiting, after one that failed: task: non-zero exit (3)
-                  still trying; Ctrl-C ends the waiting and leaves the service as it is
+                  still trying; Ctrl-C stops waiting and leaves the service as it is
                 osmia: service web has not converged after 10 s: 0 of 1 tasks run; missing: web.1 \
                 (waiting, after one that failed: task: non-zero exit (3)); see 'osmia service ps --all web'
                 """);
@@ -158,7 +158,7 @@ class WaitTest {
         cli.control.tasks.add(Samples.task("t1", web, 1, TaskState.RUNNING));
         assertThat(update("--update-monitor", "7s").code()).isZero();
         assertThat(cli.now().getEpochSecond()).isEqualTo(Cli.NOW + 7);
-        assertThat(update("--update-monitor", "1m").err()).contains("they have not run long enough yet");
+        assertThat(update("--update-monitor", "1m").err()).contains("their monitor period has not ended yet");
     }
 
     @Test

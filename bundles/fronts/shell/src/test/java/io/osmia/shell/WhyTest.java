@@ -53,7 +53,7 @@ class WhyTest {
                 Node    Why Not
                 ----    -------
                 node-1  node.role==wroker, but node.role is "manager"
-                node-2  nothing is known against it; see the reason above
+                node-2  the node is eligible; see the reason above
                 """);
     }
 
@@ -98,7 +98,7 @@ class WhyTest {
         cli.control.services.clear();
         cli.control.tasks.set(1, cli.control.tasks.get(1).toBuilder().setDesiredState(TaskState.REMOVE).build());
         assertThat(cli.run("task", "why", "t2").out())
-                .contains("Waits for: its workload to exit; its stop_grace_period is 10s\n");
+                .contains("Waits for: its container or process to exit; its stop_grace_period is 10s\n");
 
         cli.control.nodes.set(0, Samples.node("node1id", "node-1", NodeStatus.State.DOWN));
         assertThat(cli.run("task", "why", "t2").out()).contains("Waits for: its node node-1, which is DOWN\n");

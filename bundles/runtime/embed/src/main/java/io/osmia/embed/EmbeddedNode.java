@@ -138,7 +138,7 @@ public final class EmbeddedNode implements AutoCloseable {
             }
             throw new NodeException("the node in " + stateDir + switch (state.phase()) {
                 case STARTING -> " is not ready after " + timeout.toSeconds()
-                        + " s: it needs a leader, and a leader needs most of the managers; the log has details";
+                        + " s: it needs a leader, and a leader needs a majority of the managers; the log has details";
                 case READY -> " still has the role " + state.role() + " after " + timeout.toSeconds() + " s";
                 case STOPPING, ENDED -> " was stopped";
             });

@@ -112,7 +112,7 @@ public final class NodeBuilder {
     public NodeBuilder setting(String component, String key, String value) {
         if (!component.matches("\\w[\\w.-]*")) {
             throw new NodeException(
-                    "'" + component + "' is no name of a component; one is io.osmia.executor.process");
+                    "'" + component + "' is not the name of a component, such as io.osmia.executor.process");
         }
         settings.computeIfAbsent(component, name -> new TreeMap<>()).put(key, value);
         return this;
@@ -209,7 +209,7 @@ public final class NodeBuilder {
         }
         for (Path jar : jars) {
             if (!Files.isRegularFile(jar) || !jar.toString().endsWith(".jar")) {
-                throw new NodeException("the plugin " + jar + " is no jar file; name the jar that its build made");
+                throw new NodeException("the plugin " + jar + " is not a jar file; name the jar that its build made");
             }
         }
         if (installation == null) {

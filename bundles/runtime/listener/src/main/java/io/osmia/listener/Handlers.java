@@ -101,7 +101,7 @@ final class Handlers extends HandlerRegistry {
         return missing.isEmpty() ? absent
                 : absent.withServerCallHandler(refusing(Status.UNAVAILABLE.withDescription(
                         "this manager knows no leader, and gets no answer from the managers at " + missing
-                                + "; start them and try again ('osmia status' names the other ways out)")));
+                                + "; start them and try again ('osmia status' shows other ways to recover)")));
     }
 
     private ServerMethodDefinition<?, ?> read(ServerMethodDefinition<?, ?> method) {

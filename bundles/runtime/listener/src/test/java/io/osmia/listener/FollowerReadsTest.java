@@ -66,7 +66,7 @@ class FollowerReadsTest extends TwoManagers {
 
         assertThatThrownBy(() -> control(follower.plain("localhost")).createSecret(secret("a")))
                 .hasMessageStartingWith("UNAVAILABLE: the leader has answered Control.CreateSecret, but this manager"
-                        + " does not get to version 1 of the store")
+                        + " has not caught up to version 1 of the store")
                 .hasMessageEndingWith("look before trying again");
     }
 

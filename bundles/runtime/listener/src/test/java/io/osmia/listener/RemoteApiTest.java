@@ -249,7 +249,7 @@ class RemoteApiTest {
             assertThatThrownBy(late::start)
                     .isInstanceOf(BindFailure.class)
                     .hasMessage("the remote API cannot listen on 127.0.0.1:" + taken.getLocalPort()
-                            + ": Address already in use; stop what listens there,"
+                            + ": Address already in use; stop the program that listens there,"
                             + " or give another address with --listen-remote-api HOST:PORT");
             assertThat(other.resolve("osmia.sock")).doesNotExist();
         }

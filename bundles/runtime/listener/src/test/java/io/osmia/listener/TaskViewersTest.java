@@ -81,7 +81,7 @@ class TaskViewersTest extends TwoManagers {
     void aTaskReadsNoConfigs() throws Exception {
         Channel channel = forTask(leader, Credentials.WORKER_NAME);
         assertThatThrownBy(() -> control(channel).listConfigs(ListConfigsRequest.getDefaultInstance()))
-                .hasMessageContaining("is closed to the socket of a task");
+                .hasMessageContaining("is not allowed on a task's socket");
     }
 
     @Test

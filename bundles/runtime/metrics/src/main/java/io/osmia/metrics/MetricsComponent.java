@@ -84,7 +84,7 @@ public final class MetricsComponent {
             return opened;
         } catch (IOException e) {
             defects.begin("port", "the metrics cannot be served on " + address);
-            LOG.error("metrics: {}; the node goes on without them", e.getMessage());
+            LOG.error("metrics: {}; the node continues without them", e.getMessage());
             return null;
         }
     }

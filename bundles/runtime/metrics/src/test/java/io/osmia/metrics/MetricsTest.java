@@ -225,7 +225,8 @@ class MetricsTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
             assertThatThrownBy(() -> new MetricsServer(HostPort.parse(address), MetricSnapshots::of))
-                    .hasMessage("cannot listen on " + address + ": Address already in use; stop what listens there, or"
+                    .hasMessage("cannot listen on " + address
+                            + ": Address already in use; stop the program that listens there, or"
                             + " give another address with --listen-metrics [HOST]:PORT, and start the node again");
             assertThat(new MetricsComponent(Map.of(LISTEN_METRICS, address)::get, delay, log).address()).isEmpty();
             assertThatThrownBy(() -> new MetricsServer(HostPort.parse("192.0.2.1:19090"), MetricSnapshots::of))

@@ -46,15 +46,17 @@ final class RequestFiles implements FileTree {
 
     private static void requireRelative(String path) {
         if (path.length() > LONGEST_PATH || BAD_PART.matcher(path).find()) {
-            throw new StackException("'" + path + "' is no key for files; write a relative path such as conf/app.ini,"
-                    + " without '.' and '..', of at most " + LONGEST_PATH + " characters");
+            throw new StackException(
+                    "'" + path + "' is not a valid key in 'files'; write a relative path such as conf/app.ini,"
+                            + " without '.' and '..', of at most " + LONGEST_PATH + " characters");
         }
     }
 
     private void requireSent(String field, List<String> paths) {
         for (String path : paths) {
             if (!request.containsFiles(path)) {
-                throw new StackException(field + " names '" + path + "', which is no key of files; send its content");
+                throw new StackException(
+                        field + " names '" + path + "', which is not a key in 'files'; send its content");
             }
         }
     }

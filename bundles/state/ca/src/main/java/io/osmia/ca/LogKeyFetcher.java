@@ -62,7 +62,7 @@ public final class LogKeyFetcher {
             } catch (StatusRuntimeException e) {
                 if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
                     throw new CaException(
-                            "the managers of this cluster are SwarmKit's, and Osmia's cannot be among them: leave with"
+                            "the managers of this cluster run SwarmKit, so an Osmia node cannot be a manager: leave with"
                                     + " 'osmia node leave --force', and join with the token for workers");
                 }
                 failures.add(remote.address() + ": " + e.getMessage());

@@ -87,7 +87,7 @@ class KeyFileTest {
         assertThatThrownBy(() -> load(OTHER))
                 .isInstanceOf(CaException.class)
                 .hasMessageContaining("node is locked, and needs a valid unlock key")
-                .hasMessageContaining("another")
+                .hasMessageContaining("a different one")
                 .hasMessageContaining("; give the one that 'osmia cluster unlock-key' printed");
         assertThat(Files.readAllBytes(file())).isEqualTo(before);
         assertThat(load(ONE).nodeId()).isEqualTo("node1");

@@ -60,7 +60,7 @@ public record Backup(Path file, String clusterId, long version, List<AgeKey> key
     public static Backup open(Path file, List<AgeKey> keys) {
         try (DataInputStream in = new DataInputStream(AgeFile.open(file, keys))) {
             if (in.readInt() != MAGIC) {
-                throw new StateException(file, "is no backup of a cluster");
+                throw new StateException(file, "is not a backup of a cluster");
             }
             int format = in.readInt();
             if (format < 1 || format > FeatureLevel.CURRENT) {
@@ -74,9 +74,9 @@ public record Backup(Path file, String clusterId, long version, List<AgeKey> key
         } catch (AgeFile.WrongKeyException e) {
             throw new StateException(file, e.getMessage() + "; " + BackupFile.KEY_ADVICE, e);
         } catch (EOFException e) {
-            throw new StateException(file, "is no backup of a cluster, or is cut off", e);
+            throw new StateException(file, "is not a backup of a cluster, or is truncated", e);
         } catch (NoSuchFileException e) {
-            throw new StateException(file, "is not there", e);
+            throw new StateException(file, "does not exist", e);
         } catch (IOException e) {
             throw new StateException(file, "cannot be read: " + e.getMessage(), e);
         }

@@ -25,7 +25,7 @@ public record OfflineState(
                 "kept: " + sum(objects) + " objects at store version " + storeVersion,
                 "kept: log entries up to " + lastIndex + ", also those never acknowledged to anyone",
                 "lost: what other managers acknowledged after log entry " + lastIndex + ", if anything",
-                "managers that are given up: " + others());
+                "managers that are removed: " + others());
     }
 
     private static int sum(Map<String, Integer> counts) {

@@ -8,7 +8,7 @@ public class StateException extends RuntimeException {
 
     /** The end of a message about missing raft state: the remedies that an operator has. */
     public static final String WAYS_BACK =
-            "keep this directory, whose backups/ may be the last ones. With a new one, join anew if the other managers have a"
+            "keep this directory, whose backups/ may be the last ones. With a new one, join again if the other managers have a"
                     + " leader; otherwise copy the whole state directory again while its node is stopped, or restore a backup ('osmia"
                     + " cluster restore')";
 

@@ -237,7 +237,7 @@ class DamageTest {
     void aDamagedSnapshot() throws IOException {
         Path snapshot = Fixture.snapshots(stateDir).getFirst();
         flip(snapshot, Files.size(snapshot) / 2);
-        assertRefused(snapshot, "does not fit its checksum");
+        assertRefused(snapshot, "does not match its checksum");
     }
 
     @Test

@@ -135,10 +135,10 @@ class OfflineStateTest {
         byte[] flipped = whole.clone();
         flipped[whole.length / 2] ^= 1;
         Files.write(file, flipped);
-        assertThatThrownBy(() -> Backup.open(file, List.of())).hasMessageContaining("check sum");
+        assertThatThrownBy(() -> Backup.open(file, List.of())).hasMessageContaining("checksum");
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
-        assertThatThrownBy(() -> Backup.open(file, List.of())).hasMessageContaining("cut off");
+        assertThatThrownBy(() -> Backup.open(file, List.of())).hasMessageContaining("truncated");
         Files.writeString(file, "something else altogether");
-        assertThatThrownBy(() -> Backup.open(file, List.of())).hasMessageContaining("no backup");
+        assertThatThrownBy(() -> Backup.open(file, List.of())).hasMessageContaining("not a backup");
     }
 }

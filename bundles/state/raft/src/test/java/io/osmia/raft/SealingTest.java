@@ -167,7 +167,7 @@ class SealingTest {
     void withoutTheKeyOfItsLogAManagerDoesNotStart() throws Exception {
         fill(sealed(), "a", 10);
         MemoryKeys none = new MemoryKeys();
-        assertRefused(none, "log_inprogress_", "is sealed with log key 1, which is not in this node's key file");
+        assertRefused(none, "log_inprogress_", "is encrypted with log key 1, which is not in this node's key file");
         assertThat(none.versions()).as("no new one is made").isEmpty();
         requireCount(sealed(), 10);
     }
@@ -178,7 +178,7 @@ class SealingTest {
         MemoryKeys other = new MemoryKeys();
         other.learn(1, MemoryKeys.ofSeed(9));
         other.use(1);
-        assertRefused(other, "log_inprogress_", "is sealed with another log key 1");
+        assertRefused(other, "log_inprogress_", "is encrypted with another log key 1");
         requireCount(sealed(), 10);
     }
 
@@ -188,7 +188,7 @@ class SealingTest {
         MemoryKeys other = new MemoryKeys();
         other.learn(1, MemoryKeys.ofSeed(9));
         other.use(1);
-        assertRefused(other, "snapshot.", "is sealed with another log key 1");
+        assertRefused(other, "snapshot.", "is encrypted with another log key 1");
         requireCount(sealed(), 120);
     }
 

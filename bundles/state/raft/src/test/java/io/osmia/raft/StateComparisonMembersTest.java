@@ -133,7 +133,7 @@ class StateComparisonMembersTest {
         });
         assertThat(stopped.get("n3"))
                 .startsWith("this manager's copy of the state at version ")
-                .contains("is not what the majority of the managers have; it stops");
+                .contains("differs from that of the majority of the managers; it stops");
         goOnWithout("n3");
     }
 

@@ -24,14 +24,14 @@ public class StoreException extends RuntimeException implements Ticker.Temporary
         NO_KIND("no object kind of this name is registered"),
         TOO_LARGE("raft: raft message is too large and can't be sent"),
         /** A limit of {@link StoreLimits} is exceeded; the message names the limit and what to do. */
-        FULL("this is more than the cluster takes"),
+        FULL("the request exceeds a limit of the cluster"),
         LOST_LEADERSHIP("raft: failed to process the request: node lost leader status"),
         /**
          * The transaction is in the log, and the next leader may still commit it: check the state before trying again.
          */
         OUTCOME_UNKNOWN(LOST_LEADERSHIP.text
                 + " (outcome unknown: the next leader may still commit it; look before trying again)"),
-        NO_SPACE("the disk of the manager's state directory is full; remove what has filled it, then try again"),
+        NO_SPACE("the disk of the manager's state directory is full; free some space, then try again"),
         STOPPED("the store is stopped");
 
         private final String text;

@@ -56,7 +56,7 @@ public enum Underlay {
         }
         NodeDescription first = view.find(Table.NODES, By.ALL).getFirst().getDescription();
         return Optional.ofNullable(first.getEngine().getLabelsMap().get(NetworkLabels.KEY_OFF))
-                .map(why -> "with a second node the cluster uses WireGuard, which would cut off the tasks of "
+                .map(why -> "with a second node the cluster uses WireGuard, which would disconnect the tasks of "
                         + first.getHostname() + " ("
                         + why
                         + "); correct that there, or run 'osmia cluster update --wireguard=false', and join again");

@@ -46,9 +46,10 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
                 .toList()) {
             if (second || slot.getOperation().getStep() == Step.STOPPED) {
                 return Optional
-                        .of(everywhere("it is stopped for a %s of its volumes; 'osmia volume return %s' cancels that"
-                                .formatted(slot.getOperation().getKind().name().toLowerCase(Locale.ROOT),
-                                        DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
+                        .of(everywhere(
+                                "the task is stopped for a %s of its volumes; 'osmia volume return %s' cancels that"
+                                        .formatted(slot.getOperation().getKind().name().toLowerCase(Locale.ROOT),
+                                                DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
             }
             // A start elsewhere without the data would end the move. For a source that is down, the policy decides (rule 4.9.18).
             VolumeOperation move = slot.getOperation();
@@ -56,9 +57,10 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
                     && DataNodes.isAway(view, move.getSourceNodeId())
                     && !DataNodes.isDown(view, move.getSourceNodeId())) {
                 return Optional.of(
-                        everywhere("it waits for the move of its volumes from %s; 'osmia volume return %s' cancels that"
-                                .formatted(DataNodes.name(view, move.getSourceNodeId()),
-                                        DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
+                        everywhere(
+                                "the task waits for the move of its volumes from %s; 'osmia volume return %s' cancels that"
+                                        .formatted(DataNodes.name(view, move.getSourceNodeId()),
+                                                DataSlots.name(view, slot.getServiceId(), slot.getSlot()))));
             }
         }
         return Optional.empty();
@@ -76,8 +78,8 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
                                 + "' and the same --from, or ";
                 String accept = writer(home).map(slot -> "'osmia volume release " + slot + " " + node + "'")
                         .orElse("the label osmia.volumes=disposable");
-                return Optional.of(everywhere("a restore has broken off, so its " + text(home)
-                        + " may not match the other volumes; " + repeat + "accept the present files with " + accept));
+                return Optional.of(everywhere("a restore was interrupted, so its " + text(home)
+                        + " may not match the other volumes; " + repeat + "accept the current files with " + accept));
             }
         }
         return Optional.empty();
@@ -153,7 +155,7 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
         List<Copy> copies = Copy.named(Stream.concat(homes.stream(), conflicts.stream()).toList(), name);
         String places =
                 copies.stream().map(copy -> DataNodes.describe(view, copy)).collect(Collectors.joining(" and "));
-        return everywhere("its " + text(copies.getFirst()) + " has different copies on " + places + "; "
+        return everywhere("its " + text(copies.getFirst()) + " has conflicting copies on " + places + "; "
                 + writer(copies.getFirst()).map(slot -> "choose one with 'osmia volume release " + slot + " NODE'")
                         .orElse("the label osmia.volumes=disposable lets it start on any"));
     }
@@ -161,14 +163,14 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
     Wait forScatteredData() {
         for (Copy home : homes) {
             if (DataNodes.isDown(view, home.nodeId())) {
-                return forNode(home.nodeId(), "the node is down, and its other data are elsewhere");
+                return forNode(home.nodeId(), "the node is down, and its other data is elsewhere");
             }
         }
         Copy first = homes.getFirst();
         Copy apart =
                 homes.stream().filter(home -> !home.nodeId().equals(first.nodeId())).findFirst().orElseThrow();
         return everywhere("its " + text(apart) + " is on " + DataNodes.name(view, apart.nodeId())
-                + ", and its other data are on " + DataNodes.name(view, first.nodeId()) + "; "
+                + ", and its other data is on " + DataNodes.name(view, first.nodeId()) + "; "
                 + joiningMove(first, apart.nodeId()).or(() -> joiningMove(apart, first.nodeId()))
                         .orElse("")
                 + (use.isRecorded()
@@ -200,12 +202,13 @@ record DataWaits(View view, DataUse use, List<Copy> homes) {
 
     Wait forNode(String nodeId, String veto) {
         String move = DataNodes.isAway(view, nodeId) || !canMoveFrom(nodeId) ? ""
-                : "; 'osmia volume move " + use.slotName() + "' takes the data elsewhere";
+                : "; 'osmia volume move " + use.slotName() + "' moves the data to another node";
         String release =
                 use.isRecorded() ? "'osmia volume release " + use.slotName() + "'"
                         : "the label osmia.volumes=disposable";
         return new Wait(
-                "it waits for its " + NamedVolumes.text(use.names()) + " on " + DataNodes.name(view, nodeId) + ": "
+                "the task waits for its " + NamedVolumes.text(use.names()) + " on " + DataNodes.name(view, nodeId)
+                        + ": "
                         + veto + move + "; " + release + " lets it start elsewhere without its data",
                 List.of(nodeId));
     }

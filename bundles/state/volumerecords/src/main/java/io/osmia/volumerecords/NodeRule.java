@@ -74,7 +74,8 @@ enum NodeRule {
         return replacesRunning && !veto.temporary() && facts.meetsConstraints(nodeId)
                 && !DataNodes.isAway(facts.view(), nodeId)
                         ? Optional
-                                .of(new Wait("it waits until its former task on " + DataNodes.name(facts.view(), nodeId)
+                                .of(new Wait("the task waits until its previous task on "
+                                        + DataNodes.name(facts.view(), nodeId)
                                         + " has stopped: " + veto.text(), List.of(nodeId)))
                         : Optional.empty();
     }

@@ -39,7 +39,7 @@ public final class PinnedTasks {
         }
         Task.Builder waiting = task.toBuilder();
         waiting.getStatusBuilder().setState(TaskState.PENDING)
-                .setErr("it waits for its " + NamedVolumes.text(DataUse.of(view, task).names()) + " on "
+                .setErr("the task waits for its " + NamedVolumes.text(DataUse.of(view, task).names()) + " on "
                         + DataNodes.name(view, task.getNodeId()) + ": the node is DOWN");
         return waiting.build();
     }

@@ -38,7 +38,7 @@ class PlacementTest {
     @Test
     void unfinishedRestoreHoldsATaskWithoutStay() {
         Scene scene = emptyOnA().copy("a", copy -> copy.restoreBegun("shop"));
-        assertThat(scene.node("a", PlacementTest::usePodman).place()).contains("a restore has broken off");
+        assertThat(scene.node("a", PlacementTest::usePodman).place()).contains("a restore was interrupted");
     }
 
     @Test
@@ -50,16 +50,16 @@ class PlacementTest {
 
     @Test
     void conflictHoldsAPinnedTask() {
-        assertThat(homeOnA(STAY).wrote("db", "b", "data").place()).contains("different copies");
-        assertThat(homeOnA(DEFAULT).wrote("db", "b", "data").place()).contains("different copies");
+        assertThat(homeOnA(STAY).wrote("db", "b", "data").place()).contains("conflicting copies");
+        assertThat(homeOnA(DEFAULT).wrote("db", "b", "data").place()).contains("conflicting copies");
         assertThat(homeOnA(DEFAULT).wrote("db", "b", "data").copy("a", Copy::tolerated).place()).isEqualTo("on b");
-        assertThat(scattered(STAY).wrote("db", "c", "data").place()).contains("different copies");
+        assertThat(scattered(STAY).wrote("db", "c", "data").place()).contains("conflicting copies");
     }
 
     @Test
     void scatteredHomesHoldATaskIfBothAreData() {
-        assertThat(scattered(STAY).place()).contains("log is on node b, and its other data are on node a");
-        assertThat(scattered(DEFAULT).place()).contains("log is on node b, and its other data are on node a");
+        assertThat(scattered(STAY).place()).contains("log is on node b, and its other data is on node a");
+        assertThat(scattered(DEFAULT).place()).contains("log is on node b, and its other data is on node a");
         assertThat(scattered(DEFAULT).empty("a", "data").place()).isEqualTo("on b");
         assertThat(scattered(DEFAULT).empty("a", "data").empty("b", "log").down("a").place()).isEqualTo("on b");
     }

@@ -36,7 +36,8 @@ final class DataOperator {
             Pattern.compile(
                     "osmia volume (release \\w+\\.\\d+( \\w+)?|return \\w+\\.\\d+|move \\w+\\.\\d+ \\w+|restore --overwrite shop)");
     private static final Pattern ENGINE_ADVICE = Pattern.compile("on node (\\w+), which now uses .* --executor (\\w+)");
-    private static final Pattern SCALE_ADVICE = Pattern.compile("shares a volume with (\\w+)\\.1 .* scale it away");
+    private static final Pattern SCALE_ADVICE =
+            Pattern.compile("shares a volume with (\\w+)\\.1 .* scale its service down");
     private static final Pattern START_ADVICE = Pattern.compile("osmia service (start \\w+\\.\\d+)");
     private static final Pattern RESTART_ADVICE = Pattern.compile("osmia service restart (\\w+)");
 

@@ -44,7 +44,7 @@ final class ScalingRules {
         require(change.getFrom() == former.getSpec().getReplicated().getReplicas()
                 && change.getTo() == service.getSpec().getReplicated().getReplicas()
                 && change.getFrom() != change.getTo(), "the event has the replicas", change);
-        require(change.getTo() > change.getFrom() || !change.getReason().contains("no figure"),
+        require(change.getTo() > change.getFrom() || !change.getReason().contains("no measurement"),
                 "never down while a figure is missing", change);
         require(withoutReplicas(former).equals(withoutReplicas(service)), "scaling changes nothing but replicas",
                 service);

@@ -253,7 +253,7 @@ class LocalDataTest {
         containerWritesOnB("data");
         users.create("again", "name=db", "local-volume=data", "volume-policy=stay");
         settle();
-        assertThat(reasons()).singleElement().asString().contains("different copies");
+        assertThat(reasons()).singleElement().asString().contains("conflicting copies");
     }
 
     @Test

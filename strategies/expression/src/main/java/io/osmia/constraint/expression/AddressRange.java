@@ -50,7 +50,7 @@ record AddressRange(byte[] first, byte[] last) {
     }
 
     private static IllegalArgumentException invalid(String text) {
-        return new IllegalArgumentException("'" + text + "' is no address, network or range of addresses");
+        return new IllegalArgumentException("'" + text + "' is not an address, network or range of addresses");
     }
 
     /** The bytes of an address; an IPv4 address has 4, even if it is written as IPv6. Does not resolve host names. */

@@ -31,7 +31,7 @@ public final class WhereConstraints implements ConstraintEvaluator {
     public NodePredicate compile(String key, Operator operator, String value) {
         Matcher syntax = SYNTAX.matcher(value);
         if (!syntax.matches()) {
-            throw new IllegalArgumentException("'" + value + "' is no condition; it has to be KEY in (A|B), "
+            throw new IllegalArgumentException("'" + value + "' is not a condition; it has to be KEY in (A|B), "
                     + "KEY lt|le|gt|ge NUMBER or version(KEY) lt|le|gt|ge VERSION");
         }
         boolean versions = syntax.group("versioned") != null;

@@ -109,8 +109,8 @@ class WhereConstraintsTest extends EvaluatorTck {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "node.labels.zone; 'node.labels.zone' is no condition",
-        "node.labels.zone is a; is no condition",
+        "node.labels.zone; 'node.labels.zone' is not a condition",
+        "node.labels.zone is a; is not a condition",
         "node.labels.zone in (a|); has an empty element",
         "node.labels.zone in (); has an empty element",
         "node.colour in (red); key 'node.colour' is not known",
@@ -119,9 +119,9 @@ class WhereConstraintsTest extends EvaluatorTck {
         "node.labels.kernel ge 5.15.1; versions are compared with version(KEY)",
         "version(node.labels.kernel) ge new; 'new' is not a version",
         "version(node.labels.kernel) in (5.15); versions can only be compared",
-        "node.ip in (10.1.2); '10.1.2' is no address",
-        "node.ip in (10.0.0.0/33); '10.0.0.0/33' is no address",
-        "node.ip in (localhost); 'localhost' is no address",
+        "node.ip in (10.1.2); '10.1.2' is not an address",
+        "node.ip in (10.0.0.0/33); '10.0.0.0/33' is not an address",
+        "node.ip in (localhost); 'localhost' is not an address",
         "node.ip in (10.0.0.9-10.0.0.1); ends before it begins",
         "node.ip in (10.0.0.9-::1); ends before it begins"
     })

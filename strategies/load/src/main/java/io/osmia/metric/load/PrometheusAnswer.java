@@ -39,7 +39,7 @@ final class PrometheusAnswer {
                     : reading;
         } catch (JsonParseException | IllegalStateException | UnsupportedOperationException
                 | IndexOutOfBoundsException e) {
-            return Reading.missing("the server's answer (HTTP " + status + ") is no result of a Prometheus query");
+            return Reading.missing("the server's answer (HTTP " + status + ") is not a result of a Prometheus query");
         }
     }
 
@@ -57,7 +57,7 @@ final class PrometheusAnswer {
         try {
             return Reading.of(Double.parseDouble(text));
         } catch (IllegalArgumentException e) {
-            return Reading.missing("the query returns " + text + ", which is no load");
+            return Reading.missing("the query returns " + text + ", which is not a valid load");
         }
     }
 }

@@ -42,7 +42,8 @@ abstract class UsageMetric implements MetricSource {
         String gap = service.tasks().stream()
                 .filter(task -> used(task).isEmpty())
                 .findFirst()
-                .map(task -> "no figure for " + task.name() + (task.problem().isEmpty() ? "" : ": " + task.problem()))
+                .map(task -> "no measurement for " + task.name()
+                        + (task.problem().isEmpty() ? "" : ": " + task.problem()))
                 .orElse("");
         return new Reading(100 * sum / (double) whole.getAsLong(), gap);
     }

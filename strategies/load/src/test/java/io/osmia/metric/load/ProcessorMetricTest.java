@@ -43,6 +43,6 @@ class ProcessorMetricTest extends MetricSourceTck {
     void aTaskWithoutAFigureIsNamed() throws Exception {
         TaskLoad starting = new TaskLoad("web.2", OptionalLong.empty(), OptionalLong.empty(), "it is STARTING");
         assertThat(open().measure(service(0, 0, HALF_A_CORE, starting)))
-                .isEqualTo(new Reading(50, "no figure for web.2: it is STARTING"));
+                .isEqualTo(new Reading(50, "no measurement for web.2: it is STARTING"));
     }
 }

@@ -78,9 +78,9 @@ class PrometheusMetricTest extends MetricSourceTck {
         "{'data':{'resultType':'scalar','result':[1,'+Inf']}} ~ returns +Inf",
         "{'data':{'resultType':'scalar','result':[1,'3']},'warnings':['partial']} ~ Prometheus warns",
         "{'status':'error','error':'parse error'} ~ Prometheus refuses the query: parse error",
-        "{'data':{'resultType':'scalar','result':[]}} ~ no result of a Prometheus query",
-        "{} ~ no result of a Prometheus query",
-        "<html> ~ no result of a Prometheus query"})
+        "{'data':{'resultType':'scalar','result':[]}} ~ not a result of a Prometheus query",
+        "{} ~ not a result of a Prometheus query",
+        "<html> ~ not a result of a Prometheus query"})
     void otherAnswersAreNoCompleteReading(String body, String gap) throws Exception {
         answer = body;
         assertThat(open().measure(measurable()).gap()).contains(gap);

@@ -34,27 +34,28 @@ public final class AlertCommand implements Command {
             .command("add", "Send problems to a webhook, or by mail.", AlertCommand::add)
             .argument(NAME, NAME_HELP)
             .arguments("URL", "One URL: http://, https://, smtp:// or smtps://. It is stored as a secret.")
-            .file("--url-file", "Read the URL from a file, so that its token is in no command line.")
+            .file("--url-file", "Read the URL from a file, to keep its token off the command line.")
             .option("--preset", "PRESET",
-                    "The form of a webhook's request: " + String.join(", ", WebhookNotifier.PRESETS)
+                    "Format of the webhook payload: " + String.join(", ", WebhookNotifier.PRESETS)
                             + ". Default: json.",
                     WebhookNotifier.PRESETS.toArray(String[]::new))
             .file("--template", "JSON for a webhook, with placeholders such as {{text}} in its strings.")
             .option("--header", "NAME=VALUE", "A header for a webhook. Repeatable.")
             .option("--to", "ADDRESS", "A recipient of the mail. Repeatable.")
             .option("--from", "ADDRESS", "The sender of the mail. Default: the first recipient.")
-            .option("--after", "DURATION", "How long a problem lasts before it is sent. Default: 1m.")
-            .flag("--critical", "Leave out warnings.")
-            .option("--stack", "STACK", "Leave out the problems and events of other stacks. Repeatable.")
+            .option("--after", "DURATION", "How long a problem must last before the alert is sent. Default: 1m.")
+            .flag("--critical", "Do not send warnings.")
+            .option("--stack", "STACK",
+                    "Send only the problems and events of this stack, and those that belong to no stack. Repeatable.")
             .flag("--events", "Also send changes of objects, and failures of tasks.")
             .option("--ping", "DURATION",
-                    "Send a sign of life after this time without a message. Default: 1m for the presets ping and alertmanager, else never.")
-            .option("--notifier", "PLUGIN", "Another notifier than webhook or mail.")
+                    "Send a heartbeat after this time without a message. Default: 1m for the presets ping and alertmanager, else never.")
+            .option("--notifier", "PLUGIN", "Use this notifier plugin instead of webhook or mail.")
             .option("--option", "KEY=VALUE", "An option of that notifier. Repeatable.");
 
-    private static final Syntax SYNTAX = Syntax.group("alert", "Tell people and programs about problems.", ADD,
+    private static final Syntax SYNTAX = Syntax.group("alert", "Send alerts about problems by webhook or mail.", ADD,
             Syntax.command("ls", "List the alerts.", AlertCommand::list).listing(),
-            Syntax.command("test", "Send the beginning and the end of a test problem.", AlertCommand::test)
+            Syntax.command("test", "Send a test alert, and then its resolution.", AlertCommand::test)
                     .argument(NAME, NAME_HELP),
             Syntax.command("rm", "Remove an alert.", AlertCommand::remove).argument(NAME, NAME_HELP));
 
@@ -71,7 +72,7 @@ public final class AlertCommand implements Command {
         }
         boolean forMonitor = Set.of("ping", "alertmanager").contains(call.option("--preset").orElse(""));
         if (forMonitor && call.isSet("--events")) {
-            throw usage("the preset " + call.value("--preset") + " has no form for events; leave out --events");
+            throw usage("the preset " + call.value("--preset") + " does not support events; leave out --events");
         }
         Alert.Builder alert = Alert.newBuilder()
                 .setName(call.value(NAME))
@@ -134,7 +135,7 @@ public final class AlertCommand implements Command {
     private static void test(Invocation call) {
         alerts(call).testAlert(TestAlertRequest.newBuilder().setName(call.value(NAME)).build());
         call.println(
-                "the receiver of " + call.value(NAME) + " has accepted the beginning and the end of a test problem");
+                "the receiver of " + call.value(NAME) + " has accepted a test alert and its resolution");
     }
 
     private static void remove(Invocation call) {

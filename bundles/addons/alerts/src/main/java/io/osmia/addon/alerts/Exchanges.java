@@ -32,7 +32,7 @@ final class Exchanges {
         try {
             url = new URI(receiver.address());
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException("the address is no URL: " + e.getReason());
+            throw new IllegalArgumentException("the address is not a URL: " + e.getReason());
         }
         if (!String.valueOf(url.getScheme()).matches(scheme + "s?") || url.getHost() == null
                 || url.getPort() > 65_535) {
@@ -70,7 +70,7 @@ final class Exchanges {
                 case ConnectException _,UnknownHostException _ ->
                     new DeliveryException("cannot connect to " + host + "; check its name and the port");
                 case null, default ->
-                    new DeliveryException("the exchange with " + host + " has failed: " + e.getCause());
+                    new DeliveryException("the request to " + host + " failed: " + e.getCause());
             };
         } finally {
             task.cancel(true);

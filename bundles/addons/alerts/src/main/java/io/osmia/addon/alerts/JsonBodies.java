@@ -89,7 +89,8 @@ final class JsonBodies {
         return PLACEHOLDER.matcher(parsed.toString()).replaceAll(found -> {
             if (!values.containsKey(found.group(1))) {
                 throw new IllegalArgumentException(
-                        "the template has " + found.group() + "; there are " + values.keySet());
+                        "the template has the unknown placeholder " + found.group() + "; valid placeholders: "
+                                + values.keySet());
             }
             String quoted = GSON.toJson(values.get(found.group(1)));
             return Matcher.quoteReplacement(quoted.substring(1, quoted.length() - 1));

@@ -85,7 +85,7 @@ public final class MailNotifier implements Notifier {
             require(smtp, "the connection",
                     SMTPReply.isPositiveCompletion(smtp.getReplyCode()) && smtp.elogin(envelope.domain()));
             if (server.getUserInfo() != null) {
-                require(smtp, "STARTTLS, which a password needs",
+                require(smtp, "STARTTLS, which is required to send a password",
                         tls || (smtp.execTLS() && smtp.elogin(envelope.domain())));
                 String[] login = server.getUserInfo().split(":", 2);
                 AUTH_METHOD method = smtp.getReplyString().contains(" PLAIN") ? AUTH_METHOD.PLAIN : AUTH_METHOD.LOGIN;

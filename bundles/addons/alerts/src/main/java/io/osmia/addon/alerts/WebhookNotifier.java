@@ -113,7 +113,8 @@ public final class WebhookNotifier implements Notifier {
                 yield JsonBodies.alertmanager(news, Instant.now());
             }
             default ->
-                throw new IllegalArgumentException("there is no preset " + preset(receiver) + "; there are " + PRESETS);
+                throw new IllegalArgumentException(
+                        "there is no preset " + preset(receiver) + "; valid presets: " + PRESETS);
         };
         if (url.getUserInfo() != null) {
             request.setHeader("Authorization",

@@ -60,7 +60,7 @@ record Wording(Notification notification) {
                 .add(String.join(" ", event.action(), event.kind(), event.name(), event.detail()).strip()));
         lines.add("Cluster " + notification.cluster()
                 + (notification.lasting().isEmpty() ? ""
-                        : "; earlier problems that last: " + notification.lasting().size()));
+                        : "; earlier problems that are still open: " + notification.lasting().size()));
         return lines.stream().map(line -> line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " "))
                 .collect(Collectors.joining("\n"));
     }

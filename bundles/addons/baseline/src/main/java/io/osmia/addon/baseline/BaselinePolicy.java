@@ -19,21 +19,21 @@ public final class BaselinePolicy implements AdmissionPolicy {
     static final String NAME = "baseline";
 
     /** An entry of a list that ends with {@code @NAME} holds only for that team, or for that object outside of teams. */
-    @ObjectClassDefinition(name = "Baseline policy", description = "Rules for deployers, and optionally for everybody")
+    @ObjectClassDefinition(name = "Baseline policy", description = "Admission rules for the role deployer, and optionally for all users")
     public @interface Config {
-        @AttributeDefinition(description = "Whether the rules about machines also hold for operators and the administrator")
+        @AttributeDefinition(description = "Whether the rules about host access also apply to operators and the administrator")
         boolean everybody() default false;
 
         @AttributeDefinition(description = "Rules that are turned off, as RULE or RULE@TEAM", required = false)
         String[] allow() default {};
 
-        @AttributeDefinition(description = "Folders of the nodes for bind mounts, besides those of a team", required = false)
+        @AttributeDefinition(description = "Host folders that may be bind-mounted, in addition to the team's own", required = false)
         String[] folders() default {};
 
         @AttributeDefinition(description = "Capabilities that may be added, such as NET_ADMIN@TEAM", required = false)
         String[] capabilities() default {};
 
-        @AttributeDefinition(description = "Where deployers may use a stored login, such as ghcr.io/shop@TEAM", required = false)
+        @AttributeDefinition(description = "Registries for which deployers may use stored credentials, such as ghcr.io/shop@TEAM", required = false)
         String[] logins() default {};
 
         @AttributeDefinition(description = "If set, everybody's images must come from here, such as docker.io/library", required = false)

@@ -46,11 +46,11 @@ final class LabelRules {
                 Stream.of(value.split(",", -1)).map(route -> route.strip().split("[/:]", 2)[0])
                         .filter(host -> !host.isEmpty() && !review.team().ownsHost(host))
                         .forEach(host -> review.refuseUnless(review.teamFlag("--hosts"), "routes",
-                                "the host " + host + " is not the team's", place.apply(key)));
+                                "the host " + host + " is not one of the team's hosts", place.apply(key)));
             } else if (key.equals(RouteMiddleware.LABEL)) {
                 proxy.checkMiddlewaresOfRoutes(value, place.apply(key));
             } else if (RESERVED.matcher(key).lookingAt() && !OPEN.matcher(key).matches()) {
-                review.refuse("labels", "the label " + key + " is unknown, or reaches beyond the team",
+                review.refuse("labels", "the label " + key + " is unknown, or could affect other teams",
                         place.apply(key));
             } else {
                 proxy.check(key, value, place.apply(key));

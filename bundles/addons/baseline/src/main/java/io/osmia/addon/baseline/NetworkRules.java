@@ -24,7 +24,7 @@ final class NetworkRules {
     static void check(Review review) {
         if (review.object() instanceof ReviewedNetwork network) {
             if (!OPTIONS.containsAll(network.driver().options().keySet())) {
-                review.refuse("networks", "only the options encrypted and mtu concern no other network", "driver_opts");
+                review.refuse("networks", "teams may only set the network options encrypted and mtu", "driver_opts");
             }
             network.subnets().stream().filter(subnet -> subnet.matches("[^/]*/0*(\\d|1[0-5])"))
                     .forEach(subnet -> review.refuse("networks",
@@ -35,8 +35,10 @@ final class NetworkRules {
                     .filter(use -> use.kind().equals("network") && !Set.of("host", "bridge").contains(use.name()))
                     .forEach(use -> names(review, service, use));
             if (isOnBridge(service) && review.former().filter(NetworkRules::isOnBridge).isEmpty()) {
-                review.refuse("default-bridge", "without a network it would share the engine's bridge with other teams;"
-                        + " create a network in the stack, and add it with --network", "networks");
+                review.refuse("default-bridge",
+                        "without a network the service would share the engine's bridge with other teams;"
+                                + " create a network in the stack, and add it with --network",
+                        "networks");
             }
         }
     }
@@ -60,7 +62,8 @@ final class NetworkRules {
             if (!team.ownsPort(port)
                     && (!team.ports().isEmpty() || port < 0 || kept.get(port) || OF_MACHINES.contains(port)
                             || review.cluster().servicesWithPort(port).stream().anyMatch(review::isForeign))) {
-                review.refuseUnless(review.teamFlag("--ports"), "ports", "the port " + port + " is not the team's",
+                review.refuseUnless(review.teamFlag("--ports"), "ports",
+                        "the port " + port + " is not one of the team's ports",
                         "ports", String.valueOf(port));
             }
         }
@@ -93,7 +96,9 @@ final class NetworkRules {
                 .anyMatch(other -> other.networks().contains(network.name()) || other.ownsHost(name)
                         || (name.contains("_") && other.ownsName(name))))) {
             review.refuse("aliases",
-                    "in the network " + network.name() + ", the name " + name + " could be that of others", key);
+                    "in the network " + network.name() + ", the name " + name
+                            + " could conflict with a name of another team",
+                    key);
         }
     }
 }

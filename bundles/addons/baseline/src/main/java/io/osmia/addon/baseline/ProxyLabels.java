@@ -58,9 +58,12 @@ final class ProxyLabels {
         Matcher named = NAMED.matcher(lower);
         if (!named.matches()
                 || !Objects.requireNonNull(OPTIONS.get(named.group("kind"))).matcher(named.group("option")).matches()) {
-            review.refuse(RULE, "the label " + key + " may make the proxy reach beyond the team", place);
+            review.refuse(RULE, "the label " + key + " could make the proxy route outside of the team's services",
+                    place);
         } else if (definers(named.group("object")).anyMatch(review::isForeign)) {
-            review.refuse(RULE, "others have labels " + named.group("object") + "*; choose another name", place);
+            review.refuse(RULE,
+                    "services outside of the team have labels " + named.group("object") + "*; choose another name",
+                    place);
         } else if (!hasOwnHosts(named.group("option"), value)) {
             review.refuseUnless(review.teamFlag("--hosts"), RULE,
                     "the label " + key + " is not limited to the hosts of the team", place);
@@ -82,7 +85,7 @@ final class ProxyLabels {
     void checkMiddlewaresOfRoutes(String value, String[] place) {
         Stream.of(value.split(",", -1)).map(entry -> entry.substring(entry.indexOf('=') + 1))
                 .filter(name -> name.contains("@") && !hasOwnTargets("traefik.http.", "middlewares", name))
-                .forEach(name -> review.refuse(RULE, "the middleware " + name + " is another team's", place));
+                .forEach(name -> review.refuse(RULE, "the middleware " + name + " belongs to another team", place));
     }
 
     /** The middlewares of operators, such as a redirection to HTTPS, are there for all teams. */

@@ -22,7 +22,7 @@ final class StorageRules {
     static void check(Review review) {
         if (review.object() instanceof ReviewedVolume volume) {
             if (!volume.driver().options().isEmpty() || volume.labels().containsKey("osmia.adopt")) {
-                review.refuse("volume-options", "with options, or by adoption, a volume can be any existing storage");
+                review.refuse("volume-options", "a volume with options or --adopt could access any existing storage");
             }
         } else if (review.object() instanceof ReviewedService service) {
             for (Mount mount : service.workload().mounts()) {
@@ -39,13 +39,16 @@ final class StorageRules {
         Driver driver = mount.volume().driver();
         if (!driver.options().isEmpty() || !List.of("", "local").contains(driver.name())) {
             review.refuse("volume-options",
-                    "with a driver or options, the volume " + mount.source() + " can be any folder or device", KEY,
+                    "with a driver or options, the volume " + mount.source() + " could access any folder or device",
+                    KEY,
                     mount.target());
         }
         String name = review.expanded(mount.source());
         if (review.isLimited() && !name.isEmpty() && !(name.matches("[\\w.+-]+") && review.team().ownsName(name))) {
-            review.refuse("volumes", "the volume " + mount.source() + " is not the team's, whose names begin with "
-                    + String.join(" or ", review.team().namePrefixes()), KEY, mount.target());
+            review.refuse("volumes",
+                    "the volume " + mount.source() + " does not belong to the team; its name must begin with "
+                            + String.join(" or ", review.team().namePrefixes()),
+                    KEY, mount.target());
         }
     }
 
@@ -62,12 +65,12 @@ final class StorageRules {
                 Stream.concat(review.team().folders().stream(), review.entries(review.config().folders()).stream())
                         .map(StorageRules::normal).toList();
         if (NOT_PLAIN.matcher(mount.source()).find()) {
-            review.refuse("bind-mounts", "the source " + mount.source() + " is no plain absolute path", KEY,
+            review.refuse("bind-mounts", "the source " + mount.source() + " is not a plain absolute path", KEY,
                     mount.target());
         } else if (folders.stream().noneMatch(folder -> contains(folder, source))) {
             review.refuseUnless(
                     review.team().name().isEmpty() ? review.setting("folders", "DIR") : review.teamFlag("--folders"),
-                    "bind-mounts", mount.source() + " is below no allowed folder", KEY, mount.target());
+                    "bind-mounts", mount.source() + " is not inside an allowed folder", KEY, mount.target());
         } else if (!isSafeFromLinks(source, mount.readOnly(), folders)) {
             review.refuse("nested-binds",
                     mount.source() + " must be directly in an allowed folder, or that folder read-only:"

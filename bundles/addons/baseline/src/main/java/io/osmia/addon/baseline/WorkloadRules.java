@@ -30,7 +30,7 @@ final class WorkloadRules {
         image(review, service);
         ResourceAmounts limits = service.resources().limits();
         if (review.config().limits() && (limits.nanoCpus() <= 0 || limits.memoryBytes() <= 0)) {
-            review.refuse("limits", "it lacks a CPU or memory limit", "deploy", "resources", "limits");
+            review.refuse("limits", "a CPU or memory limit is missing", "deploy", "resources", "limits");
         }
         if (review.isLimited() || review.config().everybody()) {
             isolation(review, service);
@@ -49,14 +49,14 @@ final class WorkloadRules {
         if (!String.join("", registries).isBlank() && !isProcess(service)
                 && !isBelow(repository, review.entries(registries))) {
             review.refuseUnless(review.setting("registries", repository), "registries",
-                    "the image " + repository + " is from no allowed registry", "image");
+                    "the image " + repository + " is not from an allowed registry", "image");
         }
         // Docker's official images are public, so a login adds no access to them.
         if (review.isLimited() && service.uses().stream().anyMatch(use -> use.kind().equals("login"))
                 && !repository.startsWith("docker.io/library/")
                 && !isBelow(repository, review.entries(review.config().logins()))) {
             review.refuseUnless(review.setting("logins", repository), "logins",
-                    "the image would be pulled with the cluster's login; send your own with --with-registry-auth",
+                    "the image would be pulled with the cluster's registry credentials; send your own with --with-registry-auth",
                     "image");
         }
     }
@@ -76,10 +76,10 @@ final class WorkloadRules {
             review.refuse("host-processes", "its tasks would run outside of a container", "image");
         }
         if (host.privileged()) {
-            review.refuse("privileged", "a privileged container controls its machine", "privileged");
+            review.refuse("privileged", "a privileged container has full access to its host", "privileged");
         }
         if (!host.devices().isEmpty() || !host.cdiNames().isEmpty() || !host.gpus().isEmpty()) {
-            review.refuse("devices", "it asks for devices of the machine", "devices");
+            review.refuse("devices", "it requests host devices", "devices");
         }
         ResourceAmounts reserved = service.resources().reservations();
         if (!reserved.discrete().isEmpty() || !reserved.named().isEmpty()) {
@@ -110,12 +110,13 @@ final class WorkloadRules {
                     "security_opt");
         }
         if (workload.oomScoreAdj() < 0) {
-            review.refuse("priorities", "with a negative OOM score, others' processes are killed in its place",
+            review.refuse("priorities",
+                    "with a negative OOM score, other processes are killed first when memory runs out",
                     "oom_score_adj");
         }
         workload.ulimits().stream().filter(limit -> limit.name().matches("(?i)(rlimit_)?(rtprio|nice|host)"))
                 .forEach(limit -> review.refuse("priorities",
-                        "the ulimit " + limit.name() + " lets it run before others' processes", "ulimits",
+                        "the ulimit " + limit.name() + " raises its priority above other processes", "ulimits",
                         limit.name()));
     }
 

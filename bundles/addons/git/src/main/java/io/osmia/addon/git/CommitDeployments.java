@@ -29,7 +29,7 @@ record CommitDeployments(OsmiaClient client, String stack) {
 
     static String failureText(Deployment failed) {
         return DeploymentCatalog.reasonText(failed)
-                + (failed.getState() == Deployment.State.ROLLED_BACK ? "; " + failed.getSource() + " was taken back"
+                + (failed.getState() == Deployment.State.ROLLED_BACK ? "; " + failed.getSource() + " was rolled back"
                         : "");
     }
 

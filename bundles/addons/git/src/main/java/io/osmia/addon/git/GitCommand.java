@@ -29,10 +29,10 @@ public final class GitCommand implements Command {
     private static final String STACK_HELP = "Name of the stack.";
     private static final String OTHER_DATA = "--allow-other-data";
     private static final String OTHER_DATA_HELP =
-            "Deploy this commit even if a service starts on other data than it has now.";
+            "Deploy this commit even if a service would then use a different volume or bind mount.";
     private static final String ATOMIC_HELP =
             "Roll a failed commit back as a whole, whatever the failure actions in its files.";
-    private static final String NO_ATOMIC_HELP = "Leave a failed commit as it is.";
+    private static final String NO_ATOMIC_HELP = "Do not roll back a failed commit.";
 
     /** Reaches the records, which are closed to viewers and teams. */
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
@@ -62,24 +62,27 @@ public final class GitCommand implements Command {
                         .flag("--atomic", ATOMIC_HELP)
                         .flag("--no-atomic", NO_ATOMIC_HELP)
                         .flag(OTHER_DATA, OTHER_DATA_HELP)
-                        .flag("--paused", "Deploy nothing before 'git sync' or 'git resume'."),
+                        .flag("--paused", "Do not deploy until 'git sync' or 'git resume'."),
                 Syntax.command("ls", "List the stacks with their commits, differences and problems.", this::list)
                         .flag("--mounts", "Also show where the mounted paths are.").listing(),
-                Syntax.command("sync", "Deploy the newest commit now, also a failed one. Undoes changes made by hand.",
+                Syntax.command("sync",
+                        "Deploy the newest commit now, even if it failed before. Reverts manual changes.",
                         this::sync).argument(STACK, STACK_HELP)
                         .flag("--plan", "Only show the changes; exit with 6 if there are any.")
                         .flag("--wait", "Wait until the services are ready; exit as 'stack deploy --wait' does.")
                         .option("--timeout", "TIME", "How long to wait, up to 9m. Default: 5m.")
                         .flag(OTHER_DATA, OTHER_DATA_HELP),
-                Syntax.command("set", "Change how the next commits are deployed.", GitCommand::set)
+                Syntax.command("set", "Change the settings for future deployments of a stack.", GitCommand::set)
                         .argument(STACK, STACK_HELP)
                         .flag("--atomic", ATOMIC_HELP)
                         .flag("--no-atomic", NO_ATOMIC_HELP)
                         .flag("--dotenv",
                                 "Read the secret of --variables as a .env, also for 'env_file: .env', as new stacks do."),
-                Syntax.command("pause", "Deploy no new commits.", call -> pause(call, true)).argument(STACK,
+                Syntax.command("pause", "Pause the deployment of new commits.", call -> pause(call, true)).argument(
+                        STACK,
                         STACK_HELP),
-                Syntax.command("resume", "Deploy new commits again.", call -> pause(call, false)).argument(STACK,
+                Syntax.command("resume", "Resume the deployment of new commits.", call -> pause(call, false)).argument(
+                        STACK,
                         STACK_HELP),
                 Syntax.command("rm", "Stop following git. The stack keeps running.", GitCommand::remove)
                         .argument(STACK, STACK_HELP));
@@ -88,7 +91,7 @@ public final class GitCommand implements Command {
     private static void add(Invocation call) {
         Source source = Source.of(call);
         Source.require(!call.isSet("--paused") || !call.isSet(OTHER_DATA),
-                "with --paused, give " + OTHER_DATA + " to 'git sync'");
+                "with --paused, pass " + OTHER_DATA + " to 'git sync'");
         Records<Followed> records = Followed.in(call.client()).register("stacks that follow git");
         if (records.find(source.stack()).isPresent()) {
             throw new CommandException("stack " + source.stack() + " follows git already; for other settings, first run"
@@ -120,7 +123,8 @@ public final class GitCommand implements Command {
     /** The message does not quote the name, which may be the token itself. */
     private static void requireSecret(Invocation call, String flag) {
         if (call.isSet(flag) && call.client().linearizable().secrets().named(call.value(flag)).isEmpty()) {
-            throw new CommandException(flag + " names no secret of the cluster; 'osmia secret create' makes one");
+            throw new CommandException(
+                    flag + " does not name an existing secret; create one with 'osmia secret create'");
         }
     }
 
@@ -175,7 +179,7 @@ public final class GitCommand implements Command {
     private static Records<Followed> records(Invocation call, OsmiaClient client) {
         Records<Followed> records = Followed.in(client);
         if (records.find(call.value(STACK)).isEmpty()) {
-            throw new CommandException("stack " + call.value(STACK) + " does not follow git; see 'osmia git ls'");
+            throw new CommandException("stack " + call.value(STACK) + " is not deployed from git; see 'osmia git ls'");
         }
         return records;
     }

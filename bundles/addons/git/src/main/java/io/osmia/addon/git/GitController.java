@@ -30,10 +30,10 @@ public final class GitController implements Controller {
     @ObjectClassDefinition(name = "Git", description = "Stacks that follow git")
     @interface Config {
 
-        @AttributeDefinition(description = "Seconds between two polls of a branch, at least", min = "1")
+        @AttributeDefinition(description = "Minimum number of seconds between two polls of a branch", min = "1")
         int seconds() default 60;
 
-        @AttributeDefinition(description = "Most polls in a minute, for all branches together", min = "1", max = "60")
+        @AttributeDefinition(description = "Maximum number of polls per minute, for all branches together", min = "1", max = "60")
         int polls() default 5;
 
         @AttributeDefinition(description = "Largest download of a commit, in MiB", min = "1", max = "500")

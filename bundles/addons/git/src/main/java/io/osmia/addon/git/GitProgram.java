@@ -128,7 +128,7 @@ final class GitProgram implements AutoCloseable {
             return new GitException(subject + " is larger than " + mostMib + " MiB", true);
         }
         if (result.code() == NOT_FOUND) {
-            return new GitException("the leader lacks the program git; install it on all managers");
+            return new GitException("git is not installed on the leader; install it on all managers");
         }
         if (errors.contains("could not read Username")) {
             return new GitException("the server denies access; check the URL, and the token in the secret of --secret");

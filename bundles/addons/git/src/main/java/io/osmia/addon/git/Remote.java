@@ -42,7 +42,7 @@ public record Remote(String url, String branch, String secret, String hostKey, S
                 call.option("--secret").orElse(""), call.option("--host-key").map(Remote::hostKey).orElse(""),
                 call.option("--ca").orElse(""), user);
         Source.require(URL.matcher(remote.url).matches(), "write the URL like https://git.example.org/shop.git or"
-                + " git@git.example.org:shop.git; a token belongs into the secret of --secret");
+                + " git@git.example.org:shop.git; a token belongs in the secret of --secret");
         Source.require(name.matches("\\w[\\w./+-]*") && !name.contains(".."),
                 call.isSet("--tag") ? "write --tag like stable or v1.2" : "write --branch like main or release/2");
         if (remote.isSsh()) {

@@ -24,7 +24,8 @@ final class Secrets {
         try {
             return context.secretText(name, warning -> warnings.accept("secret " + name + ", " + warning))
                     .orElseThrow(() -> new GitException(
-                            "secret " + name + " does not exist, or has a driver; 'osmia secret create' makes one"))
+                            "secret " + name
+                                    + " does not exist, or has a driver; create one with 'osmia secret create'"))
                     .strip();
         } catch (IllegalArgumentException e) {
             throw new GitException("secret " + name + ", " + e.getMessage() + "; then create the secret again");

@@ -34,12 +34,13 @@ public final class StackStatus {
                     + (last.state() == LastCommit.State.REFUSED ? " is refused: " : " has failed: ") + last.problem();
             problems.add(Problem.warning(GIT_COMMIT_FAILED, "stack", name, name, cause)
                     .afterFailureOf(last.state() == LastCommit.State.FAILED ? last.verdict().failedService() : "")
-                    .next("Push a correction, or try this commit again.", "osmia git sync " + name));
+                    .next("Push a fix, or retry this commit.", "osmia git sync " + name));
         }
         if (stack.outage().lasts() && !stack.paused()) {
             String cause = "New commits are not deployed: " + stack.outage().reason();
             problems.add(Problem.warning(GIT_SYNC_FAILING, "stack", name, name, cause)
-                    .next("The stack keeps running. Remove the cause; this tries at once.", "osmia git sync " + name));
+                    .next("The stack keeps running. Fix the cause, then retry with this command.",
+                            "osmia git sync " + name));
         }
         return problems;
     }

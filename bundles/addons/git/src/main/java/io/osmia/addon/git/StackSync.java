@@ -75,7 +75,7 @@ public final class StackSync {
     private void sync(Commit commit) {
         int lost = stack.reading().attemptsAt(commit.id());
         if (lost >= MOST_LOST_READINGS) {
-            throw new GitException("the leader has ended twice while it read this commit; see its log, and make"
+            throw new GitException("the leader crashed twice while it read this commit; see its log, and make"
                     + " the stack smaller if it ran out of memory", true);
         }
         ImplicitFiles files = new ImplicitFiles(commit.open());
@@ -163,7 +163,7 @@ public final class StackSync {
         }
         boolean adds =
                 stack.deployment().state() == LastCommit.State.NEW && stack.request().isOpen() && !stack.paused();
-        throw new GitException(String.join("; ", lines(found, 2)) + "; to start on other data, "
+        throw new GitException(String.join("; ", lines(found, 2)) + "; to use the new volume or bind mount anyway, "
                 + (adds ? "repeat 'osmia git add' with --allow-other-data"
                         : "run 'osmia git sync --allow-other-data " + stack.name() + "'"),
                 true);

@@ -50,7 +50,8 @@ final class SyncWait {
             pause();
             Request stored = Followed.in(client).find(stack).map(Followed::request).orElse(Request.NONE);
             if (!stored.id().equals(request.id())) {
-                throw new CommandException("another 'git sync' or 'git rm' has taken over; see 'osmia git ls'");
+                throw new CommandException(
+                        "another 'git sync' or 'git rm' has superseded this one; see 'osmia git ls'");
             }
             if (stored.answer() instanceof Answer answer) {
                 return answer;
@@ -71,7 +72,7 @@ final class SyncWait {
         if (call.isSet("--plan") && !answer.changes().isEmpty()) {
             throw new CommandException("commit " + answer.commit() + " would make these changes", WOULD_CHANGE);
         }
-        call.println("stack " + stack + " has the specs of commit " + answer.commit());
+        call.println("stack " + stack + " is up to date with commit " + answer.commit());
     }
 
     /** Returns when the services are ready or need a promotion. After a failure it waits for the rollback, and throws. */

@@ -32,7 +32,7 @@ public final class ImageCommand implements Command {
         return Syntax.group("image", "Find newer images.",
                 Syntax.command("outdated", "List the services whose tag has a newer image, or a higher version.",
                         this::list)
-                        .flag("--cached", "Ask no registry, and show the results of the last checks.").listing());
+                        .flag("--cached", "Do not query registries; show the results of the last checks.").listing());
     }
 
     private void list(Invocation call) {

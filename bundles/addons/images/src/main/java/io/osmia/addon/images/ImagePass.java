@@ -94,7 +94,7 @@ final class ImagePass {
             attempts.put(attempt.at(Step.POSTPONED, ""));
         } else if (attempt.isOlderThan(LONGEST_PREPARATION, survey.now())) {
             attempts.put(attempt.at(Step.POSTPONED,
-                    "it could not begin within " + LONGEST_PREPARATION.toHours() + " hours"));
+                    "the update could not start within " + LONGEST_PREPARATION.toHours() + " hours"));
         } else {
             unsubmitted.add(attempt);
         }

@@ -27,7 +27,8 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
 
     static Problem stuck(Service service, String error) {
         return warning(IMAGE_UPDATE_FAILED, service, "Its automatic update cannot continue: " + error)
-                .next("Look at its tasks, and update it by hand.", "osmia service ps " + Services.name(service));
+                .next("Check its tasks, and update the service manually.",
+                        "osmia service ps " + Services.name(service));
     }
 
     /** The problem of a service that has a newer image. */
@@ -51,21 +52,21 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
         if (failure.isPresent()) {
             List<String> order =
                     group.stream().flatMap(one -> one.members().stream()).map(UpdateGroup.Member::name).toList();
-            String advice = order.size() < 2 ? "This deploys it anyway."
+            String advice = order.size() < 2 ? "Run this command to deploy it anyway."
                     : "To deploy it anyway, update these in order: " + String.join(", ", order) + ".";
             String command = group.map(one -> one.members().getFirst())
                     .map(first -> command(first.service(), first.image().tag().name())).orElse(command(service, tag));
             return Optional
                     .of(warning(IMAGE_UPDATE_FAILED, service, "The newer image of " + tag + " is " + failure.get())
-                            .next("Remove the cause, or wait for the next image. " + advice, command));
+                            .next("Fix the cause, or wait for the next image. " + advice, command));
         }
         if (survey.policy(service).action() != Policy.Action.NOTIFY || group.isPresent()) {
             return Optional.empty();
         }
         return PinnedImage.of(service.getSpec()).map(running -> warning(IMAGE_OUTDATED, service,
-                tag + " has a newer image. Age of the running one: "
+                tag + " has a newer image. Age of the running image: "
                         + image.state().age(running.digest(), survey.now()) + ".")
-                .next("This deploys it in a rolling update.", command(service, tag)));
+                .next("This command deploys it in a rolling update.", command(service, tag)));
     }
 
     /** Why the automatic update to this image has failed or cannot begin. */
@@ -99,7 +100,7 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
                     .add(warning(IMAGE_NEWER_TAG, service,
                             image.tag().name() + " has newer tags: " + newer.text() + ".")
                             .next("Read the release notes, and deploy one. The label " + Policy.TAGS
-                                    + "=same ends these reports.",
+                                    + "=same turns these reports off.",
                                     command(service, image.tag().withVersion(version).name()))));
         }
         return problems;
@@ -107,16 +108,17 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
 
     private static Problem unlisted(Service service, PinnedImage.Tag tag, String error) {
         return warning(IMAGE_UNCHECKED, service, tag.name() + " cannot be checked for newer tags: " + error)
-                .next("Look for new versions yourself. The label " + Policy.TAGS + "=same ends this report.",
+                .next("Check for new versions manually. The label " + Policy.TAGS + "=same turns this report off.",
                         "osmia image outdated");
     }
 
     /** The second number is a patch for PostgreSQL and a new release for other programs, so the user has to decide. */
     private static Problem unpatched(Service service, PinnedImage.Tag tag, String minor) {
         return warning(IMAGE_NEWER_TAG, service,
-                tag.name() + " gets no patches, since its versions have no third number. The newest is " + minor + ".")
-                .next("Deploy that, or a tag with only the first number. The label " + Policy.TAGS
-                        + "=same ends these reports.", command(service, tag.withVersion(minor).name()));
+                tag.name() + " gets no patch updates, because its tags are not MAJOR.MINOR.PATCH. The newest is "
+                        + minor + ".")
+                .next("Deploy that version, or a tag with only the major version. The label " + Policy.TAGS
+                        + "=same turns these reports off.", command(service, tag.withVersion(minor).name()));
     }
 
     /** The cluster's label also reaches processes and local images, for which this is no fault. */
@@ -125,14 +127,14 @@ record ImageProblems(Survey survey, TagChecks.Known known, Attempts attempts, Li
             return List.of();
         }
         return List.of(warning(IMAGE_UNCHECKED, service,
-                "Its image follows no tag: no registry has given it a digest, or its author has fixed one.")
-                .next("Deploy it by its tag alone, or remove the label " + Policy.LABEL + ".",
+                "The image cannot be updated automatically: it has no digest from a registry, or it is pinned to a digest.")
+                .next("Deploy it by its tag, without a digest, or remove the label " + Policy.LABEL + ".",
                         "osmia service update " + Services.name(service) + " --image " + Services.tag(service)));
     }
 
     private static Problem unchecked(Service service, String text) {
         return warning(IMAGE_UNCHECKED, service, text)
-                .next("The service keeps running. Check the registry and its login.", "osmia image outdated");
+                .next("The service keeps running. Check the registry and its credentials.", "osmia image outdated");
     }
 
     private static String command(Service service, String tag) {

@@ -25,7 +25,8 @@ record TagCheck(OsmiaClient client, Tag tag, TagState before, Instant now) {
         String latest = answer.getDigest();
         if (latest.isEmpty()) {
             return before
-                    .failed(answer.getProblem().isEmpty() ? "the leader asks no registry for it" : answer.getProblem());
+                    .failed(answer.getProblem().isEmpty() ? "the leader does not query a registry for this image"
+                            : answer.getProblem());
         }
         Map<String, Long> older = older(latest, running);
         Set<String> compared = new TreeSet<>(older.keySet());

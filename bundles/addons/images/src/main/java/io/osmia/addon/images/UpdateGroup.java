@@ -90,7 +90,7 @@ record UpdateGroup(Member initiator, List<Member> members) {
         for (Member member : members) {
             Optional<String> veto = veto(member, attempts.of(member.service()));
             if (veto.isPresent()) {
-                return Optional.of("it moves only together with " + member.name() + ", which " + veto.get());
+                return Optional.of("it is only updated together with " + member.name() + ", which " + veto.get());
             }
         }
         return Optional.empty();
@@ -120,7 +120,8 @@ record UpdateGroup(Member initiator, List<Member> members) {
             }
             if (member.policy().minAge().isPositive() && mature.isAfter(now)) {
                 return Optional
-                        .of(image.tag().name() + " has its minimum age at " + mature.truncatedTo(ChronoUnit.SECONDS));
+                        .of(image.tag().name() + " reaches its minimum age at "
+                                + mature.truncatedTo(ChronoUnit.SECONDS));
             }
         }
         return Optional.empty();

@@ -20,7 +20,7 @@ class ImageProblemsTest {
         NewerVersions behind = new NewerVersions("", "17.6", "18.1", 0, "", true);
 
         assertThat(problems(PATCH, behind)).singleElement().asString()
-                .contains("image-newer-tag", "gets no patches", "--image postgres:17.6");
+                .contains("image-newer-tag", "gets no patch updates", "--image postgres:17.6");
         assertThat(problems(SAME, behind)).isEmpty();
         assertThat(problems(PATCH, new NewerVersions("", "", "18.1", 0, "", true))).isEmpty();
         assertThat(problems(PATCH, new NewerVersions("", "17.6", "", 0, "", false))).isEmpty();

@@ -56,7 +56,7 @@ final class ClusterState {
             return Optional.empty();
         }
         if (managers() < FAULT_TOLERANT) {
-            return Optional.of("the cluster has no leader without it");
+            return Optional.of("the cluster would lose its quorum without this node");
         }
         return client.clusters().list().stream()
                 .filter(cluster -> cluster.getSpec().getEncryptionConfig().getAutoLockManagers())
@@ -95,7 +95,7 @@ final class ClusterState {
                 .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getSlotsList().stream()
                 .filter(counts).findFirst()
                 .map(slot -> "a " + slot.getOperation().getKind().name().toLowerCase(Locale.ROOT) + " of "
-                        + String.join(", ", slot.getVolumesList()) + " is under way");
+                        + String.join(", ", slot.getVolumesList()) + " is in progress");
     }
 
     Optional<String> job(Node node) {

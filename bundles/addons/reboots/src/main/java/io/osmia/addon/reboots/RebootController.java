@@ -18,7 +18,7 @@ public final class RebootController implements Controller {
 
     static final String NAME = "reboots";
 
-    @ObjectClassDefinition(name = "Reboots", description = "Unattended reboots of the machines that ask for one")
+    @ObjectClassDefinition(name = "Reboots", description = "Unattended reboots of the machines that require one")
     @interface Config {
 
         @AttributeDefinition(description = "When the window opens, as a cron expression; empty for never")

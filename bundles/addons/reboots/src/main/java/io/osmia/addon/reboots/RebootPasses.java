@@ -22,9 +22,9 @@ import java.util.Optional;
 /** Begins the round of each window, advances rounds, and reports their problems. Not thread-safe. */
 public final class RebootPasses {
 
-    /** Problem: a round of reboots has stopped, because a machine or its services have not returned. */
+    /** Problem: a rolling reboot has stopped, because a machine or its services did not come back. */
     private static final String REBOOT_FAILED = "reboot-failed";
-    /** Problem: a machine asks for a reboot, and has not got it in two windows. */
+    /** Problem: a machine requires a reboot, and was not rebooted in two maintenance windows. */
     private static final String REBOOT_POSTPONED = "reboot-postponed";
 
     private static final Duration BUSY = Duration.ofSeconds(2);
@@ -80,7 +80,7 @@ public final class RebootPasses {
             if (boot.getRebootRequired()) {
                 Optional.of(boot.getRefusal()).filter(text -> !text.isEmpty()).or(() -> cluster.needsPerson(node))
                         .ifPresentOrElse(
-                                why -> round.addSkipped(NodeName.of(node) + " is left out: " + why),
+                                why -> round.addSkipped(NodeName.of(node) + " is skipped: " + why),
                                 () -> round.addNodeIds(node.getId()));
             }
         }
@@ -94,15 +94,16 @@ public final class RebootPasses {
         List<Problem> problems = new ArrayList<>();
         if (round.getFailed()) {
             problems.add(Problem.warning(REBOOT_FAILED, "cluster", "", RebootController.NAME,
-                    "The round of reboots has stopped: " + round.getStatus() + ".")
-                    .next("Repair that, and reboot the other machines or end this problem.",
+                    "The rolling reboot has stopped: " + round.getStatus() + ".")
+                    .next("Fix this, then reboot the remaining machines, or clear this problem with this command.",
                             "osmia node reboot --cancel"));
         }
         if (round.getPostponed() > 1 && !window.schedule().isEmpty()) {
             problems.add(Problem.warning(REBOOT_POSTPONED, "cluster", "", RebootController.NAME,
-                    "Machines have missed their reboot in " + round.getPostponed() + " windows: " + round.getStatus()
+                    "Machines were not rebooted in " + round.getPostponed() + " maintenance windows: "
+                            + round.getStatus()
                             + ".")
-                    .next("Remove the cause, or reboot them by command.", "osmia node reboot --all --plan"));
+                    .next("Fix the cause, or reboot them manually.", "osmia node reboot --all --plan"));
         }
         return problems;
     }

@@ -78,7 +78,7 @@ final class RoundSteps {
                 .ifPresentOrElse(node -> {
                     problems.silence(round.getTurn(), node, now);
                     step.accept(node);
-                }, () -> fail("node " + round.getNodeIds(0) + " was removed during its turn"));
+                }, () -> fail("node " + round.getNodeIds(0) + " was removed during its reboot"));
     }
 
     private void choose() {
@@ -251,7 +251,8 @@ final class RoundSteps {
     }
 
     private void giveUp() {
-        finish(round.getCancelled() ? "the round was cancelled" : "the round has given up (" + round.getStatus() + ")");
+        finish(round.getCancelled() ? "the rolling reboot was cancelled"
+                : "the rolling reboot stopped waiting (" + round.getStatus() + ")");
     }
 
     private void finish(String status) {

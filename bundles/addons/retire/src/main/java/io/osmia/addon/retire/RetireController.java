@@ -35,7 +35,7 @@ public final class RetireController implements Controller {
 
     @ObjectClassDefinition(name = "Retire", description = "The removal of nodes that stay down")
     @interface Config {
-        @AttributeDefinition(description = "Minutes for which a node is down before it is removed; 0 for never", min = "0")
+        @AttributeDefinition(description = "Minutes that a node must be down before it is removed; 0 for never", min = "0")
         int minutes() default 0;
 
         @AttributeDefinition(description = "A dead manager is removed once this many others are reachable; 0 for never", min = "0")
@@ -66,8 +66,9 @@ public final class RetireController implements Controller {
         context.report(rules.managers() == 0 ? List.of()
                 : List.of(
                         Problem.warning(RETIRE_INCOMPLETE, "plugin", "", name(),
-                                "it removes no manager without the setting minutes")
-                                .next("Say how long a node may be down.", "osmia plugin set retire minutes=1440")));
+                                "the plugin removes no manager until 'minutes' is set")
+                                .next("Set how long a node may be down before it is removed.",
+                                        "osmia plugin set retire minutes=1440")));
     }
 
     private List<Problem> retire(OsmiaClient client, Set<String> demoted) {
@@ -82,8 +83,9 @@ public final class RetireController implements Controller {
             if (withData.contains(worker.getId())) {
                 kept.add(Problem
                         .warning(NODE_KEPT, "node", worker.getId(), NodeName.of(worker),
-                                "it is not removed, because it holds local volumes")
-                        .next("Bring the machine back, or give up its data.", "osmia node rm " + worker.getId()));
+                                "the node is not removed, because it holds local volumes")
+                        .next("Bring the machine back, or remove the node and lose its data.",
+                                "osmia node rm " + worker.getId()));
             } else {
                 client.nodes().remove(worker.getId()); // refused if the node has returned meanwhile
             }

@@ -122,7 +122,7 @@ final class AcmeOrders implements AutoCloseable {
             order.execute(Pem.key(key));
         }
         if (await(order) != Status.VALID) {
-            throw new Refused(order.getError().map(Object::toString).orElse("the order is invalid"));
+            throw new Refused(order.getError().map(Object::toString).orElse("the ACME order is invalid"));
         }
         Certificate certificate = order.getCertificate();
         certificate.download();
@@ -177,7 +177,7 @@ final class AcmeOrders implements AutoCloseable {
             Thread.sleep(Math.clamp(told.map(time -> Instant.now().until(time).toMillis()).orElse(0L), millis,
                     Math.max(millis, LONGEST_WAIT.toMillis())));
         }
-        throw new AcmeException("it has not decided within " + LONGEST_WAIT.toMinutes() + " minutes");
+        throw new AcmeException("it has not finished the validation within " + LONGEST_WAIT.toMinutes() + " minutes");
     }
 
     private synchronized Login login() throws AcmeException, IOException, GeneralSecurityException {

@@ -42,7 +42,7 @@ public final class AcmeProvider implements SecretProvider {
     public SecretAnswer get(SecretRequest request) {
         return answers.getOrDefault(request.name(),
                 SecretAnswer.unavailable(
-                        "it is not prepared yet; wait a moment, or run 'osmia route enable' if routes are off"));
+                        "the value is not ready yet; wait a moment, or run 'osmia route enable' if routes are off"));
     }
 
     @Override

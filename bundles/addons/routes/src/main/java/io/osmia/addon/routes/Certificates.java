@@ -252,13 +252,13 @@ final class Certificates implements AutoCloseable {
 
     private Optional<String> obstacle(List<String> names, Probes probes) {
         if (records.isRehearsal().getAsBoolean()) {
-            return Optional.of("this cluster is a rehearsal, and orders no certificates");
+            return Optional.of("this cluster was restored with --rehearsal, so it orders no certificates");
         }
         if (!state(names).attempt().order().isEmpty()) {
             return Optional.empty();
         }
         if (settings.email().isEmpty()) {
-            return Optional.of("the CA needs a contact; run 'osmia plugin set routes email=ADDRESS'");
+            return Optional.of("the CA needs a contact address; run 'osmia plugin set routes email=ADDRESS'");
         }
         return names.stream().filter(name -> acme.dnsOf(name).isEmpty())
                 .flatMap(name -> name.startsWith("*.")
@@ -288,7 +288,7 @@ final class Certificates implements AutoCloseable {
         } catch (AcmeRateLimitedException e) {
             Instant end = e.getRetryAfter().orElse(Instant.now().plus(Duration.ofHours(1)));
             change(names, attempt -> attempt.pausing(AFTER_OUTAGE, "").until(end,
-                    "the CA limits its rate (a route to a wildcard gives one certificate to all its hosts): "
+                    "the CA's rate limit is reached (a route to a wildcard gives one certificate to all its hosts): "
                             + e.getMessage()));
         } catch (AcmeOrders.Refused | AcmeServerException e) {
             boolean passing = e instanceof AcmeServerException server

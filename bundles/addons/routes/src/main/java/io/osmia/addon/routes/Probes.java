@@ -50,7 +50,7 @@ record Probes(String thumbprint, Map<Integer, Integer> proxyPorts, boolean behin
     Optional<String> ofName(String host, boolean strict) {
         List<InetAddress> addresses = addresses(host);
         if (addresses.isEmpty()) {
-            return Optional.of(host + " does not resolve; give it the address of a node");
+            return Optional.of(host + " does not resolve; point its DNS record at a node");
         }
         List<InetAddress> silent = addresses.stream().filter(address -> !answers(address, HTTP, host)).toList();
         if (silent.isEmpty()) {
@@ -66,7 +66,8 @@ record Probes(String thumbprint, Map<Integer, Integer> proxyPorts, boolean behin
         }
         return Optional.of(isNode.test(first) ? "port 80 of " + first
                 + " is closed, or does not answer the CA's challenge; see the firewall and 'osmia stack ps routes'"
-                : host + " resolves to " + first + ", which is no node and leads to none; correct its address");
+                : host + " resolves to " + first
+                        + ", which does not lead to a node of this cluster; correct its DNS record");
     }
 
     private boolean answersLocally(String host) {
@@ -127,12 +128,12 @@ record Probes(String thumbprint, Map<Integer, Integer> proxyPorts, boolean behin
             }
             return response.matches("(?s)\\S+ 502 .*")
                     ? Optional.of("no task answers HTTP on port " + route.port()
-                            + "; see whether the tasks run and listen there; gRPC needs --route-scheme h2c")
+                            + "; check that the tasks run and listen there; gRPC needs --route-scheme h2c")
                     : Optional.empty();
         } catch (SocketTimeoutException slowService) {
             return Optional.empty();
         } catch (IOException | GeneralSecurityException e) {
-            return Optional.of("the proxy does not serve it on port " + port + "; see 'osmia stack ps routes'");
+            return Optional.of("the proxy does not serve the route on port " + port + "; see 'osmia stack ps routes'");
         }
     }
 

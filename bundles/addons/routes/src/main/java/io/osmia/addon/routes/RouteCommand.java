@@ -29,7 +29,7 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 @Component
 public final class RouteCommand implements Command {
 
-    private static final String NO_PROXY = "no proxy serves it; run 'osmia route enable'";
+    private static final String NO_PROXY = "no proxy serves this route; run 'osmia route enable'";
 
     /** Reads the status, which is closed to teams. A caller gets only the rows of the services that it sees. */
     @Reference(cardinality = ReferenceCardinality.OPTIONAL)
@@ -37,25 +37,27 @@ public final class RouteCommand implements Command {
 
     @Override
     public Syntax syntax() {
-        return Syntax.group("route", "Serve services by HTTPS on every node.",
+        return Syntax.group("route", "Expose services over HTTPS, through a reverse proxy on every node.",
                 Syntax.command("enable", "Deploy the proxy, and order certificates for all routes.",
                         RouteCommand::enable)
                         .option("--email", "ADDRESS",
-                                "The contact for the CA; giving it accepts the CA's terms. Names below localhost need none.")
+                                "Contact address for the CA; giving it accepts the CA's terms. Names below localhost need none.")
                         .option("--directory", "URL", "The ACME directory of another CA than Let's Encrypt.")
                         .option("--trusted-proxies", "SUBNETS",
                                 "The addresses of a CDN or load balancer in front of the nodes, with commas; '' for none.")
                         .file("--stack", "Deploy this changed copy of 'osmia route stack'.")
-                        .flag("--no-proxy", "Deploy nothing: your own proxy uses the certificates."),
+                        .flag("--no-proxy", "Do not deploy the proxy; only order certificates, for your own proxy."),
                 Syntax.command("upgrade", "Update the proxy to the newest images of its tags, without downtime.",
                         RouteCommand::upgrade)
                         .flag("--shipped-stack",
-                                "Deploy the stack of this version of Osmia. Of your changes, only --trusted-proxies stays."),
+                                "Deploy the proxy stack that ships with this version of Osmia. Discards your changes, except --trusted-proxies."),
                 Syntax.command("ls",
                         "List the routes, with their requests of the last five minutes, certificates and problems.",
                         this::list).listing(),
-                Syntax.command("renew", "Order the certificate of a host now, also during a pause.", this::renew)
-                        .argument("HOST", "The host of a route, or a name of a secret with the driver acme."),
+                Syntax.command("renew", "Order the certificate of a host now, without waiting for the next retry.",
+                        this::renew)
+                        .argument("HOST",
+                                "The host name of a route, or one of the names in a secret with the driver acme."),
                 Syntax.command("stack", "Print the stack file of the proxy.",
                         call -> stack().lines().forEach(call::println)),
                 Syntax.command("ca", "Print the root certificate for names below localhost.", this::printRoot));

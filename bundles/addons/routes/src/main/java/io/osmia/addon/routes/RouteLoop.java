@@ -26,7 +26,7 @@ final class RouteLoop {
     private static final String ROUTE_FAILING = "route-failing";
     /** Problem: a secret of the driver {@code acme} gets no certificate. */
     private static final String CERTIFICATE_FAILING = "certificate-failing";
-    /** Problem: routes are served, but a setting of theirs is invalid or their state cannot be stored. */
+    /** Problem: routes are served, but a setting of the plugin is invalid or their state cannot be stored. */
     private static final String ROUTES_DEGRADED = "routes-degraded";
     /** Problem: the proxy of routes is older than the stack that this version ships. */
     private static final String PROXY_OUTDATED = "proxy-outdated";
@@ -129,18 +129,20 @@ final class RouteLoop {
         checks.retain(table.routes().stream().map(ServiceRoute::route).collect(Collectors.toSet()));
         List<Problem> problems = new ArrayList<>();
         if (!table.proxy().withLongUploads().equals(table.proxy())) {
-            problems.add(Problem.warning(PROXY_OUTDATED, "plugin", "", "routes", "The proxy cuts uploads after 60 s.")
-                    .next("This adds the missing flag, and replaces the proxies one by one.", "osmia route enable"));
+            problems.add(Problem.warning(PROXY_OUTDATED, "plugin", "", "routes", "The proxy aborts uploads after 60 s.")
+                    .next("This command adds the missing flag, and replaces the proxies one by one.",
+                            "osmia route enable"));
         } else if (table.ipv6() && !table.proxy().withIpv6Clients().equals(table.proxy())) {
             problems.add(Problem
                     .warning(PROXY_OUTDATED, "plugin", "", "routes",
                             "The proxy does not see the addresses of IPv6 clients.")
-                    .next("This adds the missing flag, and replaces the proxies one by one.", "osmia route enable"));
+                    .next("This command adds the missing flag, and replaces the proxies one by one.",
+                            "osmia route enable"));
         } else if (table.stackOutdated()) {
             problems.add(Problem
                     .warning(PROXY_OUTDATED, "plugin", "", "routes",
                             "This version of Osmia ships a newer stack for the proxy.")
-                    .next("This deploys it. If you have changed the stack, repeat your changes in 'osmia route stack' instead.",
+                    .next("This command deploys it. If you have changed the stack, repeat your changes in 'osmia route stack' instead.",
                             "osmia route upgrade --shipped-stack"));
         }
         byService.values().forEach(failures -> problems.add(problem(failures)));
@@ -179,10 +181,11 @@ final class RouteLoop {
         String host = each.route().host();
         if (!table.isServed()) {
             return each.source() == ServiceRoute.Source.TRAEFIK || !served.names(host).isEmpty() ? ""
-                    : "no proxy has it; give yours a secret with the driver acme, and content=traefik or names=" + host;
+                    : "no proxy has its certificate; give your proxy a secret with the driver acme, and content=traefik or names="
+                            + host;
         }
         if (values.omits(each)) {
-            return "the proxy has no room for this stack, which is the largest; remove some of its routes or labels";
+            return "the proxy's configuration is too large, so this stack, the largest, is left out; remove some of its routes or labels";
         }
         Optional<Issued> issued = Optional.ofNullable(served.byHost().get(host));
         List<LabelRouter> routers =

@@ -72,7 +72,7 @@ final class ServedCertificates {
     String error(String host) {
         return ofUser(host)
                 .map(own -> own.end().minus(Duration.ofDays(21)).isAfter(Instant.now()) ? ""
-                        : "your certificate ends at " + own.end() + "; replace it in the setting certificates")
+                        : "your certificate expires at " + own.end() + "; replace it in the setting certificates")
                 .orElseGet(() -> ordered.error(names(host)));
     }
 

@@ -22,19 +22,19 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     @AttributeDefinition(description = "The key id of an external account binding.")
     String binding_id() default "";
 
-    @AttributeDefinition(description = "Its MAC key, in base64url.", type = AttributeType.PASSWORD)
+    @AttributeDefinition(description = "The MAC key of the external account binding, in base64url.", type = AttributeType.PASSWORD)
     String binding_key() default "";
 
     @AttributeDefinition(description = "HOST[:PORT] of a name server that takes updates by RFC 2136.")
     String dns_server() default "";
 
-    @AttributeDefinition(description = "Its zones, with commas. Their names get the DNS challenge.")
+    @AttributeDefinition(description = "The zones of that name server, separated by commas. Names in them use the DNS challenge.")
     String dns_zones() default "";
 
-    @AttributeDefinition(description = "Its TSIG key, as ALGORITHM:NAME:BASE64.", type = AttributeType.PASSWORD)
+    @AttributeDefinition(description = "The TSIG key of that name server, as ALGORITHM:NAME:BASE64.", type = AttributeType.PASSWORD)
     String dns_key() default "";
 
-    @AttributeDefinition(description = "Seconds until all name servers of a zone have a change.", min = "0", max = "120")
+    @AttributeDefinition(description = "Seconds to wait until a change has reached all name servers of a zone.", min = "0", max = "120")
     int dns_delay() default 10;
 
     @AttributeDefinition(description = "Your own certificates in PEM, each as its key followed by its chain.", type = AttributeType.PASSWORD)

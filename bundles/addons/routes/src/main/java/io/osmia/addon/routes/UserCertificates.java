@@ -25,7 +25,8 @@ record UserCertificates(List<Issued> all, String error) {
             return new UserCertificates(all, "");
         } catch (CertificateException e) {
             return new UserCertificates(all,
-                    "The setting certificates is invalid, and the former ones stay in use: " + e.getMessage());
+                    "The setting certificates is invalid, and the previous certificates stay in use: "
+                            + e.getMessage());
         } catch (StatusRuntimeException e) {
             return new UserCertificates(all, "No copy of the setting certificates was stored: " + e.getMessage());
         }

@@ -26,7 +26,7 @@ public final class VaultProvider implements SecretProvider {
         @AttributeDefinition(description = "Address of the server, such as https://vault.example.org:8200")
         String address() default "";
 
-        @AttributeDefinition(type = AttributeType.PASSWORD, description = "A token, or the secret id of the role")
+        @AttributeDefinition(type = AttributeType.PASSWORD, description = "A token, or the AppRole secret ID")
         String token() default "";
 
         @AttributeDefinition(description = "Role id for a login by AppRole")
@@ -92,9 +92,9 @@ public final class VaultProvider implements SecretProvider {
         }
         throw new IOException(switch (reply.status()) {
             case 403 -> "permission denied; check the path, the setting token and its policy";
-            case 404 -> "it does not exist or is deleted, or its mount is no key-value engine of version 2";
+            case 404 -> "the path does not exist or is deleted, or its mount is not a KV version 2 engine";
             case 503 -> "the server is sealed or not ready";
-            default -> "the server's answer (HTTP " + reply.status() + ") is no secret of a key-value engine";
+            default -> "the server's answer (HTTP " + reply.status() + ") is not a secret of a KV engine";
         });
     }
 

@@ -73,7 +73,7 @@ class VaultProviderTest extends SecretProviderTck {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-        "200 | <html>hunter2 | is no secret", "200 | {'data':['hunter2']} | is no secret",
+        "200 | <html>hunter2 | is not a secret", "200 | {'data':['hunter2']} | is not a secret",
         "200 | {'data':{'data':{'x':'hunter2'}}} | has no field 'pw'",
         "200 | {'data':{'data':{'pw':''}}} | has 0 bytes",
         "403 | {} | permission denied", "404 | {'data':{'data':null}} | is deleted", "503 | {} | sealed"})

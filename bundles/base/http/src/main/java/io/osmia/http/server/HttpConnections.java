@@ -128,7 +128,7 @@ final class HttpConnections {
         public void handle(Exchange exchange) throws HttpException {
             exchange.closeAfterwards();
             throw new HttpException(
-                    503, "this socket has " + MOST + " open connections, which is the limit; end some of them first");
+                    503, "this socket has " + MOST + " open connections, which is the limit; close some of them first");
         }
 
         @Override

@@ -94,7 +94,7 @@ public final class StrategyChecks {
 
     /** Checks that the order does not depend on inputs that the scheduler would leave empty. */
     public static Optional<Flaw> declaresInputs(SchedulingStrategy strategy) {
-        return find("it reads the load without LoadAware, or the tasks without TaskAware",
+        return find("it reads the load without implementing LoadAware, or the tasks without implementing TaskAware",
                 group -> compare(strategy, group).difference(Comparisons.ofCandidates(Comparator
                         .comparing(candidate -> asDeclared(strategy, candidate), TimedOrder.of(strategy, group)))));
     }

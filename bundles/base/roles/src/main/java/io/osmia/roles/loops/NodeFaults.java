@@ -48,7 +48,7 @@ public final class NodeFaults implements AutoCloseable {
     public Optional<String> failingLoops() {
         return visible().flatMap(node -> node.failing.values().stream()).distinct().sorted()
                 .reduce((some, next) -> some + ", " + next)
-                .map(loops -> "work inside the node keeps failing: " + loops);
+                .map(loops -> "an internal job of the node keeps failing: " + loops);
     }
 
     private Stream<NodeFaults> visible() {

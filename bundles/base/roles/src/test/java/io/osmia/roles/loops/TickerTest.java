@@ -47,6 +47,6 @@ class TickerTest {
             }
         }
         assertThat(seen).containsExactly("", "", "", "", "",
-                "work inside the node keeps failing: sweep (IllegalStateException)", "");
+                "an internal job of the node keeps failing: sweep (IllegalStateException)", "");
     }
 }

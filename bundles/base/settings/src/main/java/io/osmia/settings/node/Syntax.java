@@ -56,7 +56,7 @@ public enum Syntax {
     public Optional<String> fault(String name, String value) {
         UnaryOperator<String> broken = rule -> name + " " + rule + ", not '" + value + "'";
         return switch (this) {
-            case SWITCH -> unless(value.matches("true|false"), broken.apply("is true or false"));
+            case SWITCH -> unless(value.matches("true|false"), broken.apply("must be true or false"));
             case ADDRESS ->
                 unless(value.matches("\\S+") && parses(HostPort::parse, value), broken.apply("takes HOST:PORT"));
             case OPTIONAL_ADDRESS -> value.isEmpty() ? Optional.empty() : ADDRESS.fault(name, value);
@@ -64,23 +64,23 @@ public enum Syntax {
                     .or(() -> unless(!value.matches(":\\d+|.*:0+"), broken.apply("names a manager's HOST:PORT")));
             case HOST_NAMES ->
                 unless(list(value).stream().allMatch(host -> host.matches("(\\*\\.)?[\\w.-]+|[\\p{XDigit}:.]+")),
-                        broken.apply("is a list of host names and IP addresses"));
+                        broken.apply("must be a list of host names and IP addresses"));
             case TOKEN -> unless(value.matches("SWMTKN-(1|2-[01])-[^-]{50}-[^-]{25}"),
                     "invalid join token; 'osmia cluster join-token worker' on a manager prints the right one");
             case KEY -> unless(value.matches("SWMKEY-1-[A-Za-z0-9+/]{43}"),
                     "invalid key string: an unlock key begins with SWMKEY-1-, as 'osmia cluster unlock-key' printed it");
             case TIME -> unless(!value.contains("-") && parses(Syntax::duration, value),
-                    broken.apply("is a time such as 168h or 1h30m, or 0"));
+                    broken.apply("must be a duration such as 168h or 1h30m, or 0"));
             case NAME, DIRECTORY, FILE, PATH -> unless(!value.isBlank(), name + " needs a value");
             case AVAILABILITY, LOG_LEVEL ->
-                unless(value.matches(placeholder), broken.apply("is one of " + placeholder.replace("|", ", ")));
+                unless(value.matches(placeholder), broken.apply("must be one of " + placeholder.replace("|", ", ")));
             case EXECUTOR -> Optional.empty(); // plugins add further kinds
             case BUNDLES -> {
                 String all = OptionalBundle.list(_ -> true);
-                yield unless(list(all).containsAll(list(value)), broken.apply("takes some of " + all));
+                yield unless(list(all).containsAll(list(value)), broken.apply("must be a list of " + all));
             }
             case RESOURCES -> unless(parses(GenericResources::parse, value),
-                    broken.apply("is one number or several names for each kind, such as gpu=2,nic=eth1,nic=eth2"));
+                    broken.apply("must be one number or several names for each kind, such as gpu=2,nic=eth1,nic=eth2"));
         };
     }
 

@@ -13,7 +13,7 @@ public final class DeadConnection extends IOException {
     static Status status() {
         return Status.UNAVAILABLE.withCause(new DeadConnection())
                 .withDescription(
-                        "the connection stopped answering while a new one works, as when a firewall has forgotten it");
+                        "the connection stopped answering while a new one works, for example because a firewall dropped its state");
     }
 
     /** Whether the same server can be called again at once. */

@@ -14,7 +14,7 @@ public final class MemoryRefusal extends StatusRuntimeException {
 
     MemoryRefusal(long needed, long limit) {
         super(Status.RESOURCE_EXHAUSTED.withDescription(needed <= limit
-                ? "other calls are using this node's memory for requests and answers; try again, or make fewer large calls"
+                ? "this node is out of memory for concurrent requests; try again, or make fewer large calls"
                         + " at a time"
                 : "this needs at least " + Math.ceilDiv(needed, 1 << 20)
                         + " MiB of the node's memory, and the limit for"

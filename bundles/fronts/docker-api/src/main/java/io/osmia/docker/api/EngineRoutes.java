@@ -5,8 +5,9 @@ import io.osmia.docker.api.routing.Routes;
 /** Routes of a single engine. The cluster has no such objects, but user interfaces fail unless their lists can be read. */
 final class EngineRoutes {
 
-    private static final Routes.Handler NO_ENGINE = Routes.refusal(501, "an Osmia cluster does not offer this; use the"
-            + " engine of a node (unset DOCKER_HOST)");
+    private static final Routes.Handler NO_ENGINE =
+            Routes.refusal(501, "an Osmia cluster does not support this request; use the"
+                    + " engine of a node (unset DOCKER_HOST)");
 
     private EngineRoutes() {}
 

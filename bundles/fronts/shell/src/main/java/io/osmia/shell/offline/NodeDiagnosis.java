@@ -35,7 +35,7 @@ public final class NodeDiagnosis {
         } catch (IOException | ExecutionException | TimeoutException e) {
             throw new IOException(
                     "no node answers at " + path + " (" + Objects.requireNonNullElse(e.getMessage(), "timed out")
-                            + "); see whether it runs, and run this as its user",
+                            + "); check that it is running, and run this as its user",
                     e);
         }
     }

@@ -23,9 +23,9 @@ import picocli.CommandLine.Parameters;
  */
 public abstract sealed class OfflineCommand implements Callable<Integer> {
 
-    @Command(name = "leave", description = "Take the node of a state directory out of its cluster. A manager must be demoted first.")
+    @Command(name = "leave", description = "Make this machine's node leave its cluster. A manager must be demoted first.")
     public static final class Leave extends OfflineCommand {
-        @Option(names = "--force", description = "Also a manager, or a node whose tasks may still run; its state is lost.")
+        @Option(names = "--force", description = "Leave even if the node is a manager, or its tasks may still be running. Its state is deleted.")
         public boolean force;
     }
 
@@ -54,10 +54,10 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
         "", "Exits with 1 when it finds a problem. Run it as the node's user, on the node's machine."})
     public static final class Doctor extends OfflineCommand {
 
-        @Option(names = "--wireguard", description = "Check the port of WireGuard, also before the node uses it.")
+        @Option(names = "--wireguard", description = "Check the port of WireGuard, even before the node uses it.")
         public boolean wireGuard;
 
-        @Option(names = "--worker", description = "Leave out the ports of a manager, also before the node has joined.")
+        @Option(names = "--worker", description = "Skip the checks of manager ports, even before the node has joined.")
         public boolean worker;
 
         @Option(names = "--format", paramLabel = "text|json", description = "With json, print a list of the findings.")
@@ -70,10 +70,10 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
 
     @Command(name = "report", description = "Write versions, settings, problems, log and threads of this machine's node to a file.", footer = {
         "",
-        "It has no keys, tokens, secrets or environment variables, and needs no leader. Run it as the node's user."})
+        "The file contains no keys, tokens, secrets or environment variables, and no leader is needed. Run it as the node's user."})
     public static final class Report extends OfflineCommand {
 
-        @Parameters(paramLabel = "FILE", description = "A new text file.")
+        @Parameters(paramLabel = "FILE", description = "The report file to create.")
         public String file = "";
     }
 
@@ -84,7 +84,7 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
         public String level = "";
     }
 
-    @Command(name = "restore", description = "Initialize a cluster of one manager from a backup, with the same id, objects, root and tokens.", footer = {
+    @Command(name = "restore", description = "Initialize a cluster of one manager from a backup, with the same ID, objects, root CA and tokens.", footer = {
         "", "The state directory must hold no node yet; 'osmia node --state-dir DIR' starts it afterwards.",
         "While managers of the cluster still run, restore only with --rehearsal, on another machine."})
     public static final class Restore extends OfflineCommand {
@@ -94,26 +94,26 @@ public abstract sealed class OfflineCommand implements Callable<Integer> {
         @Option(names = "--restic", paramLabel = "FILE", description = "Fetch the newest backup from the repository that this file of restic's environment variables names.")
         public String restic = "";
 
-        @Option(names = "--from", paramLabel = "ID", description = "With --restic: the origin of the backup, or the id of its snapshot.")
+        @Option(names = "--from", paramLabel = "ID", description = "With --restic: the origin of the backup, or the ID of its snapshot.")
         public String from = "";
 
-        @Option(names = "--rehearsal", description = "The cluster reads backups; it writes none, sends no alert and orders no certificate.")
+        @Option(names = "--rehearsal", description = "Test the restore: the cluster reads backups, but writes none, sends no alerts and orders no certificates.")
         public boolean rehearsal;
 
-        @Option(names = "--identity", paramLabel = "FILE", description = "Key file of age, for a backup that is encrypted to it.")
+        @Option(names = "--identity", paramLabel = "FILE", description = "age identity file that decrypts the backup.")
         public String identity = "";
 
-        @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Key for a sealed backup or locked certificates; safer in OSMIA_UNLOCK_KEY.")
+        @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Unlock key for an encrypted backup or locked certificates; safer in OSMIA_UNLOCK_KEY.")
         public @Nullable String unlockKey;
     }
 
-    @Command(name = "recover", description = "Repair a stopped manager after a full disk, or tell what it would keep alone.", footer = {
+    @Command(name = "recover", description = "Repair a stopped manager after a full disk, or show what it would keep as the only manager.", footer = {
         "", "'osmia node --state-dir DIR --force-new-cluster' makes it the only manager."})
     public static final class Recover extends OfflineCommand {
-        @Option(names = "--dry-run", description = "Change nothing; tell what it would keep and lose as the only manager.")
+        @Option(names = "--dry-run", description = "Dry run: show what the node would keep and lose as the only manager.")
         public boolean dryRun;
 
-        @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Opens a locked manager; better in OSMIA_UNLOCK_KEY.")
+        @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "Unlock key of a locked manager; safer in OSMIA_UNLOCK_KEY.")
         public @Nullable String unlockKey;
     }
 

@@ -113,7 +113,7 @@ final class ServiceEndpoints {
         Optional<Set<String>> networks = networks(service, index);
         if (networks.isEmpty()) {
             return new Allocation.Waits<>(
-                    "it publishes ports, and the ingress network is missing or has no subnet yet");
+                    "the service publishes ports, and the ingress network is missing or has no subnet yet");
         }
         for (NetworkAttachmentConfig network : NetworkUse.overlays(service.getSpec())) {
             if (!index.allocated(network.getTarget())) {
@@ -125,7 +125,7 @@ final class ServiceEndpoints {
         for (String network : networks.get().stream().sorted().toList()) {
             Optional<String> address = index.address(AllocationIndex.service(service.getId()), network, "");
             if (address.isEmpty()) {
-                return new Allocation.Waits<>("network " + network + " has no address left for it");
+                return new Allocation.Waits<>("network " + network + " has no free IP address for the service");
             }
             Endpoint.VirtualIP.Builder vip =
                     endpoint.addVirtualIpsBuilder().setNetworkId(network).setAddr(address.get());
@@ -170,7 +170,7 @@ final class ServiceEndpoints {
         for (PortConfig port : open) {
             int number = index.freePort(service.getId(), port.getProtocol());
             if (number == 0) {
-                return new Allocation.Waits<>("no port is free for it; publish a port of your choice");
+                return new Allocation.Waits<>("no dynamic port is free for the service; publish a port of your choice");
             }
             chosen.add(port.toBuilder().setPublishedPort(number).build());
         }

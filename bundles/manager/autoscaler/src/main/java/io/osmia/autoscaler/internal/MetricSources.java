@@ -76,9 +76,10 @@ public final class MetricSources {
     Measurement measure(Autoscale.Target target, ScaledService service) {
         return named(target.metric())
                 .map(source -> new Measurement(target, source.unit(), read(source.installed(), service)))
-                .orElseGet(() -> new Measurement(target, "", Reading.missing("the leader has no such source; it has "
-                        + sources.values().stream().map(source -> source.installed().name()).distinct().sorted()
-                                .toList())));
+                .orElseGet(() -> new Measurement(target, "",
+                        Reading.missing("the leader has no such metric source; available: "
+                                + sources.values().stream().map(source -> source.installed().name()).distinct().sorted()
+                                        .toList())));
     }
 
     /** One call at a time, so a source that hangs costs one thread. */

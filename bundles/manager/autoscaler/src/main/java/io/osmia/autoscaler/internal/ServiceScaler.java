@@ -53,7 +53,7 @@ final class ServiceScaler {
         this.service = service;
         this.settings = settings;
         this.due = nextPeriod(now);
-        this.state = Rescale.isUpdating(service) ? "the replicas stay until the update has ended" : UNMEASURED;
+        this.state = Rescale.isUpdating(service) ? "scaling is paused until the update has finished" : UNMEASURED;
     }
 
     /** Services with the same period are due together, so each node gets one query for all of them. */

@@ -90,6 +90,6 @@ class MetricSourcesTest {
         sources.add(source(() -> Reading.of(7)), new Version(1, 0, 0), 1);
 
         assertThat(sources.measure(new Autoscale.Target("qeue", 1), WEB).reading())
-                .isEqualTo(Reading.missing("the leader has no such source; it has [queue]"));
+                .isEqualTo(Reading.missing("the leader has no such metric source; available: [queue]"));
     }
 }

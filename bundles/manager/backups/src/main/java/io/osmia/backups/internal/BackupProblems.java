@@ -59,7 +59,7 @@ public final class BackupProblems {
             reports.report("backup-copies", own.getCopyError().isEmpty() ? List.of()
                     : List.of(advised(
                             Problem.warning(BACKUP_NOT_COPIED, "cluster", "", "backups",
-                                    "the newest backup has not left the managers: " + own.getCopyError()))));
+                                    "the newest backup was not copied off the managers: " + own.getCopyError()))));
         }
     }
 
@@ -69,21 +69,23 @@ public final class BackupProblems {
         String error = manager.getWriteError();
         if (manager.getStale()) {
             return Stream.of(advised(Problem.critical(BACKUP_STALE, "node", id, name,
-                    "its backup of the cluster is more than an hour overdue" + (error.isEmpty() ? "" : ": " + error))));
+                    "this manager's backup of the cluster is more than an hour overdue"
+                            + (error.isEmpty() ? "" : ": " + error))));
         }
         if (error.isEmpty() && !manager.getDamage().isEmpty()) {
             return Stream.of(Problem
                     .warning(BACKUP_DAMAGED, "node", id, name,
-                            "its newest backup of the cluster is damaged: " + manager.getDamage())
+                            "this manager's newest backup of the cluster is damaged: " + manager.getDamage())
                     .next("Check that disk, and write a new backup.", "osmia cluster backup now"));
         }
         return error.isEmpty() ? Stream.empty()
                 : Stream.of(advised(
-                        Problem.warning(BACKUP_FAILED, "node", id, name, "it cannot back up the cluster: " + error)));
+                        Problem.warning(BACKUP_FAILED, "node", id, name,
+                                "this manager cannot back up the cluster: " + error)));
     }
 
     private static Problem advised(Problem problem) {
-        return problem.next("Remove the cause, and try again.", "osmia cluster backup now");
+        return problem.next("Fix the cause, then try again.", "osmia cluster backup now");
     }
 
     @Deactivate

@@ -85,7 +85,7 @@ class LocalBackupsTest {
         lock(Map.of());
         assertThat(after(Duration.ofSeconds(5)).getBackupsList()).hasSize(2);
         assertThat(dir.resolve(BackupFile.KEY)).doesNotExist();
-        assertThatThrownBy(() -> Backup.open(first, former)).hasMessageContaining("another key");
+        assertThatThrownBy(() -> Backup.open(first, former)).hasMessageContaining("a different key");
         assertThat(Backup.open(first, BackupFile.keys(first, Optional.of(UNLOCK_KEY))).clusterId()).isEqualTo("c");
     }
 
@@ -130,7 +130,7 @@ class LocalBackupsTest {
         Path copy = Path.of(backups.verify().getBackups(1).getPath());
         Files.write(copy, Arrays.copyOf(Files.readAllBytes(copy), (int) Files.size(copy) - 1));
         assertThat(backups.verify().getBackupsList()).extracting(StoredBackup::getError).containsExactly("",
-                "it is damaged or cut off");
+                "the file is damaged or truncated");
 
         Path unmounted = Files.move(target, dir.resolve("unmounted"));
         assertThat(after(Duration.ofDays(1)).getDamage()).as("while the next copy fails").contains(copy.toString());

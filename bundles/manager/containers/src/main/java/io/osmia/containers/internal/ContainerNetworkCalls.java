@@ -78,7 +78,8 @@ public final class ContainerNetworkCalls {
         Predicate<View> gone = now -> ids.stream().allMatch(id -> now.get(Table.TASKS, id) == null);
         if (!gone.test(await(gone))) {
             throw new Refusal(Status.Code.DEADLINE_EXCEEDED, "container " + request.getContainer()
-                    + " is still in network " + request.getNetwork() + "; it leaves when its node has time for it")
+                    + " is still in network " + request.getNetwork()
+                    + "; its node is busy, and will disconnect it later")
                     .exception();
         }
         return DisconnectContainerResponse.newBuilder().setWasConnected(!ids.isEmpty()).build();

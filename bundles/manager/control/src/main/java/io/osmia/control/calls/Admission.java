@@ -121,7 +121,8 @@ public record Admission(Policies policies, boolean recorded, Consumer<PolicyFind
                 return written.get();
             }
         }
-        throw new Refusal(Status.Code.ABORTED, "other changes have overtaken the review by the policies; try again")
+        throw new Refusal(Status.Code.ABORTED,
+                "the cluster changed while the admission policies checked this request; try again")
                 .exception();
     }
 

@@ -88,7 +88,8 @@ public final class AttachmentCalls {
         Node node = view.get(Table.NODES, nodeId);
         if (node == null) {
             return Optional.of(
-                    Refusal.denied("only a node can connect containers, and " + nodeId + " is none of this cluster"));
+                    Refusal.denied(
+                            "only a node can connect containers, and " + nodeId + " is not a node of this cluster"));
         }
         boolean able = new ExecutorNeed(true, ExecutorNeed.ATTACHMENT)
                 .choose(ExecutorClaims.of(node.getDescription().getEngine()))

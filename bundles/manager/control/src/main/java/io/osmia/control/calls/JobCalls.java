@@ -44,7 +44,8 @@ public final class JobCalls {
         Service job = StoreAccess.existing(tx, Table.SERVICES, id);
         String name = job.getSpec().getAnnotations().getName();
         if (!JobIteration.isJob(job.getSpec())) {
-            throw Refusal.precondition("service " + name + " is no job; to replace its tasks, restart it").exception();
+            throw Refusal.precondition("service " + name + " is not a job; to replace its tasks, restart it")
+                    .exception();
         }
         PeriodicJob.Start start = PeriodicJob.of(tx, id).map(PeriodicJob::request).orElseGet(() -> {
             tx.update(Table.SERVICES, JobIteration.again(job, tx.now()));

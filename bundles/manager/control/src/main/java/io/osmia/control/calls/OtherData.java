@@ -62,7 +62,7 @@ public final class OtherData {
     /** @param consent how the caller allows the change */
     public Optional<Refusal> refusal(String consent) {
         return find().stream().findFirst()
-                .map(finding -> Refusal.precondition(finding.getText() + "; if that is meant, " + consent));
+                .map(finding -> Refusal.precondition(finding.getText() + "; if that is intended, " + consent));
     }
 
     public List<OtherDataFinding> find() {

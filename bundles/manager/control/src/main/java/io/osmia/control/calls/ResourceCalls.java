@@ -129,7 +129,7 @@ public final class ResourceCalls {
     private static Resource unsealed(Resource resource) {
         if (RecordKind.isSealed(resource)) {
             throw Refusal
-                    .precondition("resource " + resource.getId() + " is a record of the leader, which alone changes it")
+                    .precondition("resource " + resource.getId() + " is internal; only the leader can change it")
                     .exception();
         }
         return resource;

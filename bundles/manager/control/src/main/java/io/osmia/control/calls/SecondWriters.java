@@ -45,6 +45,7 @@ final class SecondWriters {
 
     private static Optional<Refusal> refusal(String writers, ServiceSpec spec, List<String> names) {
         return Optional.of(Refusal.precondition(writers + " of " + spec.getAnnotations().getName() + " would write "
-                + NamedVolumes.text(names) + " at the same time, which destroys a database; " + VolumeWriters.REMEDY));
+                + NamedVolumes.text(names) + " at the same time, which can corrupt a database; "
+                + VolumeWriters.REMEDY));
     }
 }

@@ -49,7 +49,7 @@ final class ServiceChange {
                 .filter(volume -> !volume.getValue().equals(Driver.getDefaultInstance())
                         && !volume.getValue().equals(known.getOrDefault(volume.getKey(), volume.getValue())))
                 .findFirst().map(volume -> Refusal.precondition("volume " + volume.getKey()
-                        + " would keep its former driver and options on the nodes that have it; give the volume a new name"));
+                        + " would keep its previous driver and options on the nodes that have it; give the volume a new name"));
     }
 
     private static Map<String, Driver> volumeDrivers(ServiceSpec spec) {

@@ -169,7 +169,7 @@ final class ServiceNetworks {
         NodeFirewalls firewalls = new NodeFirewalls(view.find(Table.NODES, By.ALL));
         PortList closed = firewalls.closed(Service.newBuilder().setSpec(after).build(), Exemptions.bypassedPorts(view));
         return closed.isEmpty() ? Optional.empty()
-                : Optional.of("the firewall of no machine admits the port " + closed + "; to open it, run on each: "
+                : Optional.of("the firewalls of all nodes block the port " + closed + "; to open it, run on each: "
                         + firewalls.rules(closed));
     }
 }

@@ -30,8 +30,8 @@ public final class StockNodes {
     /** The refusal to promote a SwarmKit node. */
     static Refusal promotion(Node node) {
         return Refusal.precondition("node " + node.getId() + " (" + node.getDescription().getHostname()
-                + ") runs SwarmKit's software, version " + node.getDescription().getEngine().getEngineVersion()
-                + ", and can only be a worker here; a manager is a node of Osmia: promote one, or join one with the token"
+                + ") runs SwarmKit, version " + node.getDescription().getEngine().getEngineVersion()
+                + ", and can only be a worker here; managers must run Osmia: promote one, or join one with the token"
                 + " of 'osmia cluster join-token manager'");
     }
 
@@ -67,7 +67,7 @@ public final class StockNodes {
             return nodeId;
         });
         return Refusal
-                .precondition("the managers of this cluster are Osmia's, and SwarmKit's cannot be among them: join"
+                .precondition("the managers of this cluster run Osmia, so a SwarmKit node cannot be a manager: join"
                         + " as a worker, with the token that 'osmia cluster join-token worker' prints");
     }
 }

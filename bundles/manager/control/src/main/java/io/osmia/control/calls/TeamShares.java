@@ -174,7 +174,7 @@ record TeamShares(View view, Team team) {
     private void require(long own, long leftByOthers, String unit) {
         if (own > share(leftByOthers)) {
             throw Refusal
-                    .precondition("team " + team.getName() + " would hold " + own + " " + unit + ", and its share is "
+                    .precondition("team " + team.getName() + " would use " + own + " " + unit + ", and its share is "
                             + share(leftByOthers)
                             + "; ask for less, remove something, or let an operator make the change or raise the share of "
                             + percent() + " % with " + ClusterLimit.TEAM_SHARE.command())

@@ -78,7 +78,7 @@ record TeamTx(Tx whole, TeamScope scope) implements Tx {
             throw new StoreException(StoreException.Reason.NOT_EXIST);
         }
         if (isChecked(table) && !scope.owns(stored)) {
-            throw Refusal.precondition(table.kind() + " " + id + " is in no stack of your teams; ask an operator")
+            throw Refusal.precondition(table.kind() + " " + id + " is not in a stack of your teams; ask an operator")
                     .exception();
         }
         return stored;

@@ -57,7 +57,7 @@ final class InitialObjects {
     private Cluster cluster() {
         if (root.keyPem().length == 0) {
             throw new IllegalStateException("there is no cluster " + clusterId
-                    + " in the store and no root key on node " + nodeId + " to found it with");
+                    + " in the store and no root key on node " + nodeId + " to initialize it with");
         }
         Cluster.Builder cluster = Cluster.newBuilder()
                 .setId(clusterId)

@@ -35,10 +35,10 @@ public final class RegistryService extends UnaryService {
         @AttributeDefinition(description = "Whether registries are asked for the digests of images")
         boolean resolve() default true;
 
-        @AttributeDefinition(description = "Registries that may be used without TLS, with commas between them")
+        @AttributeDefinition(description = "Registries that may be used without TLS, separated by commas")
         String plain_http() default "";
 
-        @AttributeDefinition(description = "Folders with CA certificates in REGISTRY/*.crt, with commas between them")
+        @AttributeDefinition(description = "Folders with CA certificates in REGISTRY/*.crt, separated by commas")
         String certificates() default "/etc/docker/certs.d,/etc/containers/certs.d";
     }
 

@@ -321,7 +321,7 @@ class ClusterCallsTest {
         nodeWithNetworks("bare", NetworkLabels.KEY_OFF, "no wg");
         wireguard("true");
         wireguard("false");
-        assertThatThrownBy(() -> wireguard("true")).hasMessageContaining("off bare (no wg)");
+        assertThatThrownBy(() -> wireguard("true")).hasMessageContaining("disconnect bare (no wg)");
         assertThatThrownBy(() -> wireguard("yes")).hasMessageContaining("true or false");
     }
 

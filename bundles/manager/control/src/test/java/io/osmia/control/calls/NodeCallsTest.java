@@ -173,7 +173,7 @@ class NodeCallsTest {
         Node own = put(ours, NodeStatus.State.READY);
 
         assertThat(refusalOf(() -> update(stock, stock.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER))))
-                .startsWith("FAILED_PRECONDITION: node w (engine-1) runs SwarmKit's software, version 20.10.24, and can"
+                .startsWith("FAILED_PRECONDITION: node w (engine-1) runs SwarmKit, version 20.10.24, and can"
                         + " only be a worker here");
         update(own, own.getSpec().toBuilder().setDesiredRole(NodeRole.MANAGER));
         update(stock, stock.getSpec().toBuilder().setAvailability(NodeSpec.Availability.DRAIN));

@@ -50,8 +50,9 @@ class ServiceCallsTest {
         spec.getReplicatedBuilder().setReplicas(9_999_999_999L);
 
         assertThat(refusalOf(() -> create(spec)))
-                .startsWith("RESOURCE_EXHAUSTED: this is more than the cluster takes: with service web there would be"
-                        + " 9999999999 tasks in all, the limit is ");
+                .startsWith(
+                        "RESOURCE_EXHAUSTED: the request exceeds a limit of the cluster: with service web there would be"
+                                + " 9999999999 tasks in total, the limit is ");
     }
 
     private static ServiceSpec.Builder scaling(String bounds, long replicas) {
@@ -90,7 +91,7 @@ class ServiceCallsTest {
 
     @Test
     void aConstraintThatItsEvaluatorRefusesIsRefusedInANewSpec() {
-        String refusal = "INVALID_ARGUMENT: 'nonsense' is no condition (constraint 'where==nonsense')";
+        String refusal = "INVALID_ARGUMENT: 'nonsense' is not a condition (constraint 'where==nonsense')";
         assertThat(refusalOf(() -> create(constrained("where==nonsense")))).isEqualTo(refusal);
 
         Service service = create(spec("web"));

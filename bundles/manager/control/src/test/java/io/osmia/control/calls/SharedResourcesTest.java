@@ -119,7 +119,7 @@ class SharedResourcesTest {
     @ParameterizedTest
     @ValueSource(strings = {"KiB", "tasks", "dynamic ports", "routes", "addresses"})
     void aTeamLeavesSomeForOthers(String resource) {
-        assertThat(repeatUntilRefused(() -> take("shop", resource))).contains("team shop would hold", resource);
+        assertThat(repeatUntilRefused(() -> take("shop", resource))).contains("team shop would use", resource);
 
         take("bank", resource);
     }

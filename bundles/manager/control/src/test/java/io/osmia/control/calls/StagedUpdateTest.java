@@ -53,10 +53,10 @@ class StagedUpdateTest {
             update.canary=0                                | give a number of tasks
             update.canary=10%                              | give a number of tasks
             update.order=start-first                       | use blue-green
-            update.order=blue-green update.canary=1        | a blue-green update has no canaries
+            update.order=blue-green update.canary=1        | a blue-green update cannot have canaries
             update.canary=1 update.promote-after=soon      | invalid duration
             update.order=blue-green update.keep-old=-1m    | invalid duration
-            update.promote-after=1m                        | only a canary or blue-green update is promoted
+            update.promote-after=1m                        | this label only applies to canary and blue-green updates
             update.canary=1 update.keep-old=1m             | needs the label osmia.update.order
             update.canary=1 promote=now                    | only an update that waits for promotion
             """)

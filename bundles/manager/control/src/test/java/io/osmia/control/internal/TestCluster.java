@@ -200,7 +200,7 @@ public final class TestCluster implements AutoCloseable {
 
         @Override
         public Optional<String> objection(String constraint) {
-            return constraint.contains("nonsense") ? Optional.of("'nonsense' is no condition") : Optional.empty();
+            return constraint.contains("nonsense") ? Optional.of("'nonsense' is not a condition") : Optional.empty();
         }
 
         @Override

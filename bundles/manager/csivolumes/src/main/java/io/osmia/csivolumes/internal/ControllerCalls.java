@@ -131,7 +131,8 @@ final class ControllerCalls {
         if (spec.hasAccessibilityRequirements()) {
             if (!services.contains(Service.Type.VOLUME_ACCESSIBILITY_CONSTRAINTS)) {
                 throw new DriverException(
-                        Status.Code.INVALID_ARGUMENT, "driver " + driver.name() + " takes no topology requirements");
+                        Status.Code.INVALID_ARGUMENT,
+                        "driver " + driver.name() + " does not support topology requirements");
             }
             request.setAccessibilityRequirements(TopologyRequirement.newBuilder()
                     .addAllRequisite(topologies(spec.getAccessibilityRequirements().getRequisiteList()))

@@ -56,7 +56,7 @@ record DeploymentJudge(DeploymentParts parts, StoredDeployment.Builder stored, V
 
     /** Services may still get ready, and the timeout of a command still ends. */
     private Finding rest(long passed, List<Task> ended) {
-        Finding resting = new Finding.Waiting("the verdict rests: " + stored.getRest().getReason(), false);
+        Finding resting = new Finding.Waiting("evaluation is paused: " + stored.getRest().getReason(), false);
         if (isObserving()) {
             stored.clearElapsed();
             return resting;

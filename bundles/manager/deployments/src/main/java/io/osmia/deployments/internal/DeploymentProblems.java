@@ -10,12 +10,12 @@ import java.util.Optional;
 /** The problems of deployments that have ended badly (rule 3.18.8). */
 final class DeploymentProblems {
 
-    /** Problem: an atomic or unattended deployment has failed, and nobody was waiting for it. */
+    /** Problem: an atomic or unattended deployment has failed, and no client was waiting for the result. */
     private static final String DEPLOYMENT_FAILED = "deployment-failed";
-    /** Problem: a deployment has failed, and the former version of a service does not run either. */
+    /** Problem: a deployment has failed, and the previous version of a service does not run either. */
     private static final String ROLLBACK_FAILED = "rollback-failed";
 
-    /** Problem: a deployment has failed, and a service keeps its new image because that has started on its data. */
+    /** Problem: a deployment has failed, and a service keeps its new image because that image may already have converted its data. */
     private static final String NOT_DOWNGRADED = "rollback-unsafe";
 
     private DeploymentProblems() {}
@@ -49,14 +49,14 @@ final class DeploymentProblems {
                     cause + ". Service " + writer
                             + " was not rolled back, because its new image may have converted its data.")
                     .afterFailureOf(failed)
-                    .next("Deploy a version that works. To go back, deploy the former image; if that refuses the data, restore a"
+                    .next("Deploy a version that works. To roll back, deploy the previous image; if that cannot read the data, restore a"
                             + " backup with 'osmia volume restore'.", "osmia volume backups " + writer));
         }
         // The problems of its services tell of any other deployment.
         return stored.getReported() || !(deployment.getAtomic() || deployment.getUnattended()) ? Optional.empty()
                 : Optional.of(Problem.warning(DEPLOYMENT_FAILED, kind, name, name, cause)
                         .afterFailureOf(failed)
-                        .next("Deploy a version that works, or acknowledge this.",
+                        .next("Deploy a version that works, or acknowledge this problem.",
                                 "osmia " + kind + " history " + name));
     }
 

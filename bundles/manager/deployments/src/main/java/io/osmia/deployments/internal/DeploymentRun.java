@@ -173,7 +173,7 @@ final class DeploymentRun {
     private void finishStep() {
         switch (deployment().getState()) {
             case ROLLING_BACK -> end(State.ROLLED_BACK,
-                    failedJob().map(job -> "job " + job + " has not completed with its former spec").orElse(""));
+                    failedJob().map(job -> "job " + job + " has not completed with its previous spec").orElse(""));
             case OBSERVING -> end(State.SUCCEEDED, "");
             default -> {
                 deployment().setState(State.OBSERVING).setReady(parts.access().now());

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Follows the errors of all routes: it fails a canary that raises them, and reports a lasting rise (rule 3.18.12). For one thread. */
 final class RouteWatch {
 
-    /** Problem: for three minutes, far more requests for a route have failed than before, or half of them. */
+    /** Problem: for three minutes, far more requests for a route have failed than before, or half of them have. */
     private static final String ROUTE_ERRORS = "route-errors";
     /** In readings. A deployment gets its verdict sooner, so that a bad version sends one alert. */
     private static final List<Integer> WINDOWS = List.of(18, 30);
@@ -144,7 +144,7 @@ final class RouteWatch {
     private static Problem problem(Service service, String counts) {
         String name = service.getSpec().getAnnotations().getName();
         return Problem.warning(ROUTE_ERRORS, "service", service.getId(), name, counts + ".")
-                .afterFailureOf(name).next("Look for the cause in its logs. If it is a new version, roll that back.",
+                .afterFailureOf(name).next("Check the service's logs. If a new version is the cause, roll it back.",
                         "osmia service logs " + name);
     }
 

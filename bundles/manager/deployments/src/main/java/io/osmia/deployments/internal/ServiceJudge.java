@@ -187,7 +187,7 @@ final class ServiceJudge {
 
     private Finding failedTask(Cause cause, Task task, String what) {
         return new Finding.Failed(cause, progress.getName(), task.getId(),
-                "task " + TaskFacts.name(task, service) + " " + what + " during the observation"
+                "task " + TaskFacts.name(task, service) + " " + what + " during the observation period"
                         + suffix(task.getStatus().getErr()));
     }
 

@@ -49,7 +49,7 @@ record ServiceWriter(StoreAccess access, PlacementRules placement, Admission adm
         Service present = Specs.service(view, name)
                 .filter(_ -> Specs.isExpected(view, name, Specs.fingerprint(write.getBefore())))
                 .orElseThrow(() -> new Refusal(Status.Code.ABORTED,
-                        "service " + name + " was changed by somebody else meanwhile").exception());
+                        "service " + name + " was changed by another client in the meantime").exception());
         if (write.hasAfter()) {
             calls.update(update(present, Specs.target(write, present.getSpec()), write.getRollback()));
         } else {

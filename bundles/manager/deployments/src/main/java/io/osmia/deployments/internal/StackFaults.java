@@ -74,7 +74,8 @@ final class StackFaults {
                     ? node.getMeta().getVersion().getIndex()
                     : 0;
             return Optional
-                    .of(new Event(Math.max(version, ofNode), TaskFacts.name(task, service) + " has lost its machine"));
+                    .of(new Event(Math.max(version, ofNode),
+                            TaskFacts.name(task, service) + " was on a node that went down"));
         }
         // The end that a returning node reports is long past, and so is that of a task whose slot is being removed.
         boolean isOld = task.getDesiredState() == TaskState.REMOVE

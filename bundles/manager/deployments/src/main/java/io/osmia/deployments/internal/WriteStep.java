@@ -44,7 +44,8 @@ record WriteStep(DeploymentParts parts, StoredDeployment stored) {
                     parts.access().clock().now());
             for (Map.Entry<String, ServiceWrite> next : pending.entrySet()) {
                 if (jobs.holdBack(next.getValue())) {
-                    return new Finding.Waiting("job " + jobs.names().getFirst() + " is taken back when it has ended",
+                    return new Finding.Waiting(
+                            "job " + jobs.names().getFirst() + " is rolled back when it has finished",
                             false);
                 }
                 Finding finding = write(next.getValue(), tx -> {

@@ -146,8 +146,10 @@ public record BackupGroup(List<SlotVolumes> slots) {
     public Optional<String> stop(Tx tx, String obstacle) {
         Optional<String> veto = SlotEdits.stop(tx, withoutDump(tx));
         if (veto.isPresent() && veto(tx).isEmpty()) {
-            throw Refusal.precondition("the writers cannot be paused (" + obstacle + ") or stopped (" + veto.get()
-                    + "); fix the first, or run 'osmia volume backup' with --allow-unavailable").exception();
+            throw Refusal.precondition(
+                    "the tasks that write the volumes cannot be paused (" + obstacle + ") or stopped (" + veto.get()
+                            + "); fix the first, or run 'osmia volume backup' with --allow-unavailable")
+                    .exception();
         }
         return veto;
     }

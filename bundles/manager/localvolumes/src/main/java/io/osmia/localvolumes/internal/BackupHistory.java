@@ -78,7 +78,7 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
             throw Refusal
                     .precondition("no single run" + (id.isEmpty() ? "" : " '" + id + "'") + " has saved "
                             + String.join(", ", slots.stream().map(BackupSubject::slot).toList())
-                            + "; restore each slot by itself, or choose a run of 'osmia volume backups' with --from")
+                            + "; restore each replica separately, or choose a run of 'osmia volume backups' with --from")
                     .exception();
         }
         for (int i = 0; id.isEmpty() && i < slots.size(); i++) {
@@ -157,7 +157,8 @@ record BackupHistory(BackupOrigin origin, List<VolumeBackup> all) {
         return (bytes(made) == 0 && bytes(good) > 0 && made.getSlotsList().containsAll(good.getSlotsList())
                 ? Optional.of("it is empty")
                 : loss(good, made, share))
-                .or(() -> startedEmpty ? Optional.of("the task has started without its former data") : Optional.empty())
+                .or(() -> startedEmpty ? Optional.of("the task has started without its previous data")
+                        : Optional.empty())
                 .map(why -> why + "; the good backup " + good.getId() + " is kept").orElse("");
     }
 

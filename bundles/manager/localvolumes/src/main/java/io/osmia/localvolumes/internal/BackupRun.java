@@ -73,7 +73,7 @@ final class BackupRun {
                     "has its volumes on several nodes; move them together first");
             List<String> own = run.copyable();
             slot.refuseIf(view(), own.isEmpty(),
-                    "has no volume or folder that its node can save" + (gap(run).isEmpty() ? "" : ": " + gap(run)));
+                    "has no volume or folder that its node can back up" + (gap(run).isEmpty() ? "" : ": " + gap(run)));
             own.forEach(volume -> volumes.putIfAbsent(volume, run));
         }
         repository.prepare();
@@ -283,10 +283,10 @@ final class BackupRun {
     private String gap(OperationRun run) {
         if (!withOtherWriter.isEmpty()) {
             return "a program that was not paused wrote to " + NamedVolumes.text(withOtherWriter)
-                    + " meanwhile, so the files may not match; run that program as a service";
+                    + " during the backup, so the files may be inconsistent; run that program as a service";
         }
         return run.unsaved().isEmpty() ? ""
-                : "its node saves no link or mount point, so bind a plain folder in place of "
+                : "symbolic links and mount points cannot be backed up, so mount a plain folder in place of "
                         + String.join(", ", run.unsaved());
     }
 }

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 /** Finds the tasks that do not run on the data that their users expect. */
 public record DataProblems(View view) {
 
-    /** Problem: the local volumes of a task have copies with different writes, or their files are lost. */
+    /** Problem: the local volumes of a task have conflicting copies, or their files are lost. */
     private static final String TASK_WITHOUT_DATA = "task-without-data";
     /** Problem: tasks that share a local volume run on different copies of it. */
     private static final String VOLUME_SPLIT = "volume-split";
@@ -69,9 +69,9 @@ public record DataProblems(View view) {
             return Optional.empty();
         }
         return Optional.of(critical(TASK_WITHOUT_DATA, use, " runs on " + DataNodes.name(view, nodeId)
-                + " without its data, which are in " + NamedVolumes.text(use.names()) + " on "
+                + " without its data, which is in " + NamedVolumes.text(use.names()) + " on "
                 + DataNodes.name(view, dataNode) + ".")
-                .next("Restart it when that node can take it, or accept this with the label osmia.volumes=disposable.",
+                .next("Restart the task when that node is available, or accept this with the label osmia.volumes=disposable.",
                         restart(use)));
     }
 
@@ -91,18 +91,19 @@ public record DataProblems(View view) {
         if (nodes.contains(conflicts.getFirst().nodeId()) && use.task().getNodeId().isEmpty()) {
             // An update adds the volume, so nothing tells which copy the user means.
             return Optional.of(
-                    critical(TASK_WITHOUT_DATA, use, " has different copies: " + others + ", and one on " + home + ".")
+                    critical(TASK_WITHOUT_DATA, use,
+                            " has conflicting copies of its volumes: " + others + ", and one on " + home + ".")
                             .next("Choose the copy to keep with 'osmia volume release " + use.slotName()
                                     + " NODE'; no file is deleted.", "osmia volume local"));
         }
         Problem problem = critical(TASK_WITHOUT_DATA, use,
-                (runs ? " runs on " : " would start on ") + home + " without its data, which are in " + others + ".");
+                (runs ? " runs on " : " would start on ") + home + " without its data, which is in " + others + ".");
         String choice = "Choose the copy to keep with 'osmia volume release " + use.slotName() + " NODE'";
         String back = conflicts.getFirst().nodeId();
         boolean oneWayBack = SlotRelease.leftBehind(view, use, back).isEmpty()
                 && conflicts.stream().allMatch(copy -> copy.state() != State.LOST && DataGroup.isAt(view, copy, back));
         return Optional.of(oneWayBack
-                ? problem.next(choice + ", or bring the task back when that node can take it.",
+                ? problem.next(choice + ", or move the task back when that node is available.",
                         "osmia volume return " + use.slotName())
                 : problem.next(choice + "; no file is deleted.", "osmia volume local"));
     }
@@ -113,11 +114,12 @@ public record DataProblems(View view) {
             return Optional.empty();
         }
         return Optional.of(critical(TASK_WITHOUT_DATA, use,
-                " is without its data: " + DataNodes.name(view, lost.getFirst().nodeId())
+                " is missing its data: " + DataNodes.name(view, lost.getFirst().nodeId())
                         + " had lost the files of " + NamedVolumes.text(lost.stream().map(Copy::name).toList())
                         + ".")
-                .next(use.isMember() ? "Release it, if it can get its data from the other replicas."
-                        : "Restore a backup, or accept that.", "osmia volume release " + use.slotName()));
+                .next(use.isMember() ? "Release the replica, if it can get its data from the other replicas."
+                        : "Restore a backup, or accept the data loss with this command.",
+                        "osmia volume release " + use.slotName()));
     }
 
     /** Finds tasks that run on different copies. Replicas that spread, and services with different constraints, do so on purpose. */
@@ -161,7 +163,7 @@ public record DataProblems(View view) {
         return other.hasHome()
                 ? problem.next("Copy the files that " + DataNodes.name(view, writer.getNodeId()) + " lacks from "
                         + DataNodes.name(view, other.task().getNodeId())
-                        + ", then let the task take that copy; no file is deleted.",
+                        + ", then let the task use that copy; no file is deleted.",
                         "osmia volume release " + TaskFacts.name(other.task(), "") + " "
                                 + DataNodes.argument(view, writer.getNodeId()))
                 : problem.next("Restart the service; with several replicas, constrain it to one node.", restart(other));

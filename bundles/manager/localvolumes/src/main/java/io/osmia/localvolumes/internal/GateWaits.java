@@ -58,9 +58,9 @@ final class GateWaits {
         Problem problem = Problem.warning(VOLUME_OPERATION_WAITING, "service", slot.serviceId(),
                 slot.spec(view).getAnnotations().getName(), "The " + kind + " of " + name + " waits: " + veto + ".");
         return begun
-                ? problem.next("Bring the missing replicas back, or cancel it and repeat it with --allow-unavailable.",
+                ? problem.next("Fix the unavailable replicas, or cancel it and repeat it with --allow-unavailable.",
                         "osmia volume return " + name)
-                : problem.next("Bring the missing replicas back, or accept the downtime.",
+                : problem.next("Fix the unavailable replicas, or accept the downtime.",
                         "osmia volume backup --allow-unavailable " + name);
     }
 }

@@ -24,10 +24,10 @@ import java.util.TreeMap;
 /** Finds files in the {@code VOLUME}s of images that tasks have left behind, or will (rule 4.9.19). */
 record ImageVolumeProblems(View view) {
 
-    /** Problem: a task runs without the files that its slot has written to a VOLUME of its image. */
+    /** Problem: a task runs without the files that its predecessor has written to a VOLUME of its image. */
     private static final String FILES_LEFT_BEHIND = "files-left-behind";
 
-    /** Problem: a service that is meant to wait for its data has files in a VOLUME of its image that it would not wait for. */
+    /** Problem: a service that should be pinned to its data has files in an unnamed VOLUME of its image, which does not pin it. */
     private static final String UNNAMED_VOLUME = "unnamed-volume";
 
     private record Left(Task task, ImageVolumes.Found files) {}
@@ -64,9 +64,9 @@ record ImageVolumeProblems(View view) {
                 .orElse("osmia volume local");
         return Problem.warning(FILES_LEFT_BEHIND, "service", task.getServiceId(), service,
                 TaskFacts.name(task, "") + " runs on " + DataNodes.name(view, task.getNodeId())
-                        + " without its former files, which are in volume "
+                        + " without its previous files, which are in volume "
                         + files.volume().name() + " on " + DataNodes.name(view, files.nodeId()) + "." + more)
-                .next("If they are data, mount that volume, and the task returns to them. 'osmia volume discard "
+                .next("If you need them, mount that volume, and the task returns to them. 'osmia volume discard "
                         + files.volume().slotName()
                         + "' deletes them; for a cache, set the label osmia.volumes=disposable.", mount);
     }
@@ -92,18 +92,19 @@ record ImageVolumeProblems(View view) {
             String name = spec.getAnnotations().getName();
             return Optional.of(Problem.warning(UNNAMED_VOLUME, "service", service.getId(), name,
                     name + " has files in " + volume.getPath()
-                            + ", which backups and moves leave out until its task is replaced.")
-                    .next("Restart it; the next task keeps the files.", "osmia service restart " + name));
+                            + ", which backups and moves skip until its task is replaced.")
+                    .next("Restart the service; the new task keeps the files.", "osmia service restart " + name));
         }
         return isData && ServiceSettings.VOLUMES.isSet(spec)
-                ? Optional.of(unnamed(service, volume.getPath(), "only a next task on the same node gets them"))
+                ? Optional.of(unnamed(service, volume.getPath(), "only a replacement on the same node keeps them"))
                 : Optional.empty();
     }
 
     private static Problem unnamed(Service service, String place, String effect) {
         String name = service.getSpec().getAnnotations().getName();
         return Problem.warning(UNNAMED_VOLUME, "service", service.getId(), name,
-                name + " has files in " + place + ", which has no named mount. They are not saved, and " + effect + ".")
+                name + " has files in " + place + ", which has no named mount. They are not backed up, and " + effect
+                        + ".")
                 .next("Copy them out before any update, then mount a named volume there, or set the label osmia.volumes=disposable.",
                         "osmia service ps " + name);
     }

@@ -330,7 +330,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         List<String> warnings = new ArrayList<>();
         for (VolumeSlot absent : VolumeSlot.absentMembers(view, slots)) {
             slots.remove(absent);
-            warnings.add(absent.name(view) + " is not saved, since it is stopped or its node is down");
+            warnings.add(absent.name(view) + " is not backed up, since it is stopped or its node is down");
         }
         SlotVolumes first = asCluster(() -> start(
                 begin(backups(slots, operation(Kind.BACKUP, request)), !request.getStack().isEmpty()),
@@ -365,7 +365,7 @@ public final class LocalVolumeService extends UnaryService implements SlotBackup
         View view = access.view();
         Map<VolumeSlot, VolumeOperation.Builder> backups = new LinkedHashMap<>();
         for (VolumeSlot slot : slots) {
-            slot.refuseIf(view, BackupOrigin.isRehearsal(view), "is not saved: " + ResticRepository.REHEARSAL);
+            slot.refuseIf(view, BackupOrigin.isRehearsal(view), "is not backed up: " + ResticRepository.REHEARSAL);
             backups.put(slot, backup.clone().setNodeId(slot.require(view).getNodeId()));
         }
         return backups;

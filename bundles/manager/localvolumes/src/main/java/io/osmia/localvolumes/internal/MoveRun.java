@@ -87,7 +87,7 @@ final class MoveRun {
         if (isHopeless()) {
             throw cause;
         }
-        LOG.info("the move of {} is interrupted, and goes on when its nodes answer: {}",
+        LOG.info("the move of {} is interrupted, and continues when its nodes answer: {}",
                 VolumeSlot.of(run.begun()).name(orders.access().view()), cause.getMessage());
         LockSupport.parkNanos(POLL.toNanos());
     }

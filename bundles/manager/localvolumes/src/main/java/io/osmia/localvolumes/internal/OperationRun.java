@@ -335,7 +335,8 @@ final class OperationRun {
     }
 
     void check() {
-        slot.refuseIf(access.view(), Thread.currentThread().isInterrupted(), "has lost the leader of its operation");
+        slot.refuseIf(access.view(), Thread.currentThread().isInterrupted(),
+                "was interrupted by a change of the leader");
         SlotEdits.requireUnderWay(access.view(), begun);
     }
 

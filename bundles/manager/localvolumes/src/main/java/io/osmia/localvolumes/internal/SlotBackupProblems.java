@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the problems of the backups of volumes. Thread-safe. */
 final class SlotBackupProblems {
 
-    /** Problem: the last backup of a slot's volumes has failed. */
+    /** Problem: the last backup of a replica's volumes has failed. */
     private static final String VOLUME_BACKUP_FAILED = "volume-backup-failed";
-    /** Problem: the last backup of a slot is empty, is far smaller than the last good one, or follows a release. */
+    /** Problem: the last backup of a replica is empty, is far smaller than the last good one, or follows 'osmia volume release'. */
     private static final String VOLUME_BACKUP_SUSPECT = "volume-backup-suspect";
-    /** Problem: the last backup of a slot could not pause its tasks, and has stopped them. */
+    /** Problem: the last backup of a replica could not pause its tasks, and has stopped them. */
     private static final String VOLUME_BACKUP_STOPS_TASKS = "volume-backup-stops-tasks";
-    /** Problem: a restore has left a slot stopped, because the files of its backup were not consistent. */
+    /** Problem: a restore has left a replica stopped, because the files of its backup were not consistent. */
     private static final String DUMP_NOT_LOADED = "dump-not-loaded";
     /** Problem: a backup of volumes has been due for six hours, and has not begun. */
     private static final String VOLUME_BACKUP_OVERDUE = "volume-backup-overdue";
@@ -43,34 +43,34 @@ final class SlotBackupProblems {
         String name = slot.name(view);
         if (record.getAwaitsDump()) {
             return warning(DUMP_NOT_LOADED, view, slot,
-                    name + " is stopped, since its restored files were saved while they changed.")
-                    .next("Load its dump as 'osmia volume restore' has printed, or start it on these files.",
+                    name + " is stopped, because its backup was taken while the files changed, and may be inconsistent.")
+                    .next("Load its dump with the commands that 'osmia volume restore' printed, or start it on these files.",
                             "osmia service start " + name);
         }
         if (!record.getBackupError().isEmpty() && ServiceSettings.BACKUP.isSet(slot.spec(view))) {
             return warning(VOLUME_BACKUP_FAILED, view, slot,
                     "The last backup of " + name + " has failed: " + record.getBackupError())
-                    .next("Remove the cause, and try again.", "osmia volume backup " + name);
+                    .next("Fix the cause, then try again.", "osmia volume backup " + name);
         }
         if (record.getBackupDoubt().isEmpty() && !record.getBackupStoppedFor().isEmpty()
                 && ServiceSettings.BACKUP.isSet(slot.spec(view))) {
             return warning(VOLUME_BACKUP_STOPS_TASKS, view, slot,
-                    "The last backup has stopped " + name + ", since it could not pause it: "
+                    "The last backup stopped " + name + ", because it could not be paused: "
                             + record.getBackupStoppedFor() + ".")
-                    .next("Fix this, or give the service a backup command, and save again; or acknowledge this.",
+                    .next("Fix this, or give the service a backup command, and back up again; or acknowledge this problem.",
                             "osmia volume backup " + name);
         }
         return record.getBackupDoubt().isEmpty() ? null
                 : warning(VOLUME_BACKUP_SUSPECT, view, slot,
                         "The last backup of " + name + " is suspect: " + record.getBackupDoubt() + ".")
-                        .next("Fix the cause or restore the data, and save again. If the data are right, run"
+                        .next("Fix the cause or restore the data, and back up again. If the data is correct, run"
                                 + " 'osmia volume backup --accept " + name + "'.", "osmia volume backups " + name);
     }
 
     static List<Problem> overdue(View view, List<VolumeSlot> slots) {
         return slots.stream().map(slot -> warning(VOLUME_BACKUP_OVERDUE, view, slot,
                 "The backup of " + slot.name(view) + " is overdue, and has not begun.")
-                .next("Look for a backup that holds it up.", "osmia volume local")).toList();
+                .next("Look for another backup that blocks it.", "osmia volume local")).toList();
     }
 
     private static Problem warning(String code, View view, VolumeSlot slot, String cause) {

@@ -30,9 +30,9 @@ public record SlotControl(Tx tx, VolumeSlot slot) {
     public void stop(boolean allowUnavailable) {
         List<Task> tasks = placedTasks();
         slot.refuseIf(tx, !canStayStopped(tx, slot),
-                "has no local volume that holds it, so it is like any other replica; scale the service instead");
+                "is not pinned to a node by a local volume, so it cannot be stopped on its own; scale the service instead");
         slot.refuseIf(tx, slot.tasks(tx, TaskFacts::isAlive).stream().anyMatch(task -> !DataScheduling.binds(tx, task)),
-                "is only getting its volumes; try again when its update has ended");
+                "is still being updated to use its volumes; try again when its update has ended");
         evict(tasks, allowUnavailable);
         slot.change(tx, stored -> stored.setStopped(true));
     }
@@ -52,7 +52,7 @@ public record SlotControl(Tx tx, VolumeSlot slot) {
     }
 
     private void requireSlot() {
-        slot.refuseIf(tx, !slot.spec(tx).hasReplicated(), "is no slot of a replicated service");
+        slot.refuseIf(tx, !slot.spec(tx).hasReplicated(), "is not a replica of a replicated service");
         if (slot.tasks(tx, task -> task.getDesiredState() != TaskState.REMOVE).isEmpty()) {
             throw Refusal.notFound("slot", slot.name(tx)).exception();
         }

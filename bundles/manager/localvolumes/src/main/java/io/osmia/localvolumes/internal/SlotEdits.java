@@ -44,12 +44,12 @@ import java.util.stream.Stream;
 public record SlotEdits(Tx tx, VolumeSlot slot) {
 
     private static final String BUSY =
-            "is being moved, saved or restored; wait, or cancel that with 'osmia volume return %s'";
+            "is being moved, backed up or restored; wait, or cancel that with 'osmia volume return %s'";
 
     /** @param operation with its id, kind, target and leadership */
     public SlotVolumes begin(VolumeOperation.Builder operation) {
         SlotVolumes record = slot.require(tx);
-        slot.refuseIf(tx, !slot.spec(tx).hasReplicated(), "is no slot of a replicated service");
+        slot.refuseIf(tx, !slot.spec(tx).hasReplicated(), "is not a replica of a replicated service");
         String target = operation.getNodeId();
         List<Copy> homes = slot.homes(tx, record.getVolumesList());
         Optional<Copy> apart = homes.stream().filter(home -> !DataGroup.isAt(tx, home, target)).findFirst();
@@ -88,7 +88,8 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         slot.refuseIf(tx, operation.getKind() != Kind.RESTORE && group.isHalfRestored(),
                 "is only partly restored; restore it again, or release it");
         if (operation.getKind() == Kind.MOVE) {
-            slot.refuseIf(tx, !group.names().equals(operation.getVolumesList()), "has got other volumes meanwhile");
+            slot.refuseIf(tx, !group.names().equals(operation.getVolumesList()),
+                    "got different volumes in the meantime");
             slot.refuseIf(tx, group.copies().stream().anyMatch(copy -> copy.state() == State.LOST),
                     "has lost files; restore or release them first");
         } else if (operation.getKind() == Kind.RESTORE && !source.equals(operation.getNodeId())
@@ -116,7 +117,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         for (String other : target.allSlots()) {
             slot.refuseIf(tx, !arriving.contains(other) && new CopySlots(tx, target).find(other).isPresent(),
                     "would replace the data of " + other
-                            + " there; choose another node, or give those up with 'osmia volume release "
+                            + " there; choose another node, or abandon that data with 'osmia volume release "
                             + other + "'");
         }
     }
@@ -127,7 +128,7 @@ public record SlotEdits(Tx tx, VolumeSlot slot) {
         slot.refuseIf(view, !isUnderWay(slot.stored(view), begun), "no longer has this operation");
         slot.refuseIf(view, !slot.read(view).getVolumesList().containsAll(begun.getVolumesList())
                 || !nodeIds(slot.homes(view, begun.getVolumesList())).equals(begun.getOperation().getHomeNodeIdsList()),
-                "has got another node or other volumes meanwhile");
+                "got a different node or different volumes in the meantime");
     }
 
     private static boolean isUnderWay(SlotVolumes record, SlotVolumes begun) {

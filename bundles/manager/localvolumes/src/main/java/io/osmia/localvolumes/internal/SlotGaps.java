@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 /** Finds the services with a limit whose slots have own volumes, and are not those from 1 to the number of replicas. */
 public record SlotGaps(View view) {
 
-    /** Problem: a service with a volume for each slot lacks a low slot, and runs a higher one in its place. */
+    /** Problem: a service with a volume for each replica skips a replica number, and runs a higher one instead. */
     private static final String SLOT_MISSING = "slot-missing";
 
     public List<Problem> all() {
@@ -37,8 +37,10 @@ public record SlotGaps(View view) {
         long missing =
                 LongStream.rangeClosed(1, replicas).filter(slot -> !slots.contains(slot)).findFirst().orElseThrow();
         return Optional.of(Problem.warning(SLOT_MISSING, "service", service.getId(), name,
-                "%s.%s runs in place of %1$s.%s, which has other volumes.".formatted(name, slots.getLast(), missing))
-                .next("Scale it up, and back to " + replicas + " when all replicas are ready; or acknowledge this.",
+                "%s.%s runs in place of %1$s.%s, which has different volumes.".formatted(name, slots.getLast(),
+                        missing))
+                .next("Scale the service up, and back to " + replicas
+                        + " when all replicas are ready; or acknowledge this problem.",
                         "osmia service scale " + name + "=" + slots.getLast()));
     }
 }

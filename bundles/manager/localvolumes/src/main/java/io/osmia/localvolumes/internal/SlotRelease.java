@@ -81,7 +81,7 @@ public record SlotRelease(Tx tx, VolumeSlot slot) {
                 record.getSourceNodeId().isEmpty() || last.getTaskId().isEmpty() || last.getError().isEmpty()
                         || !record.getNodeId().equals(last.getNodeId())
                         || !slot.tasks(view, TaskFacts::isRunning).isEmpty(),
-                "is with its data already");
+                "already runs on the node that has its data");
         return record.getSourceNodeId();
     }
 

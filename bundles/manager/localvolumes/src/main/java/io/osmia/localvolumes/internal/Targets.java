@@ -37,7 +37,7 @@ record Targets(View view, VolumeSlot slot, TaskObjections objections) {
         }
         List<Node> fitting = view.find(Table.NODES, By.ALL).stream()
                 .filter(node -> allowed.test(node.getId()) && !vetoes.containsKey(node.getId())).toList();
-        slot.refuseIf(view, fitting.isEmpty(), "fits no other node; name a node to learn why");
+        slot.refuseIf(view, fitting.isEmpty(), "fits no other node; name a node to see why");
         return Collections.min(fitting, Comparator.comparing((Node node) -> wouldRefuse(group, node))
                 .thenComparingLong(node -> view.find(Table.TASKS, By.node(node.getId())).stream()
                         .filter(Rejections::isOnNode).count()))

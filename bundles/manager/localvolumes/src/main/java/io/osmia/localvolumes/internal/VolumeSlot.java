@@ -154,8 +154,8 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
             throw Refusal.notFound("slot", name(view)).exception();
         }
         refuseIf(view, !use(view).isRecorded(), spec(view).hasReplicated()
-                ? "writes no local volume or folder that is data; scratch folders such as /tmp need osmia.volumes=stay"
-                : "is no slot of a replicated service");
+                ? "has no writable local volume or bind mount with data; temporary folders such as /tmp need osmia.volumes=stay"
+                : "is not a replica of a replicated service");
         return read(view);
     }
 
@@ -164,7 +164,7 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
         if (others.findFirst().orElse(null) instanceof Task other) {
             refuseIf(view, true, "shares a volume with " + TaskFacts.name(other, "") + " on "
                     + DataNodes.name(view, other.getNodeId())
-                    + "; wait for the end of that task, or scale it away meanwhile");
+                    + "; wait until that task has stopped, or scale its service down temporarily");
         }
     }
 

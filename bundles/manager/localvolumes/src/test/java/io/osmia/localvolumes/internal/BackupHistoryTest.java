@@ -78,7 +78,7 @@ class BackupHistoryTest {
         assertThat(save("prod", "c", 20)).isNotEmpty();
         assertThat(save("prod", "d", 990)).isEmpty();
         assertThat(history("prod").doubt(backup("prod", "e", 990).build(), true, good -> good))
-                .contains("without its former data");
+                .contains("without its previous data");
     }
 
     @Test

@@ -26,7 +26,7 @@ final class AddressProblems {
 
     /** Problem: networks without encryption connect nodes at public addresses. */
     private static final String NETWORK_UNENCRYPTED = "network-unencrypted";
-    /** Problem: a node gets no tasks of networks, because of NAT, or because it lacks IPv4 or WireGuard. */
+    /** Problem: a node cannot run tasks with overlay networks, because of NAT, or because it lacks IPv4 or WireGuard. */
     private static final String NODE_WITHOUT_NETWORKS = "node-without-networks";
 
     private static final String WIREGUARD = "osmia cluster update --wireguard";
@@ -103,13 +103,13 @@ final class AddressProblems {
                         + nodes.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
                         + (nodes.size() > MOST_NAMES ? ", and others." : "."))
                 .next("Restart each manager with its private address in --advertise-remote-api, and then each worker with"
-                        + " a private --join-addr. Or encrypt all traffic.", WIREGUARD);
+                        + " a private --join-addr. Or encrypt all traffic with this command.", WIREGUARD);
     }
 
     private static Problem indirect(Node node) {
         return Problem.warning(NODE_WITHOUT_NETWORKS, "node", node.getId(), Texts.name(node),
                 "The node gets no tasks with unencrypted networks or published ports: the cluster knows it as "
-                        + node.getStatus().getAddr() + ", which is no IPv4 address of its machine.")
+                        + node.getStatus().getAddr() + ", which is not an IPv4 address of its machine.")
                 .next("Behind NAT or with only IPv6, nodes need WireGuard.", WIREGUARD);
     }
 

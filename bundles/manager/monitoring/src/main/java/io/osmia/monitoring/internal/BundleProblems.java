@@ -56,7 +56,7 @@ record BundleProblems(View view, List<Node> reduced) {
         }
         return causes.isEmpty() ? Optional.empty()
                 : Optional.of(Problem.warning(BUNDLE_MISSING, kind, id, name, String.join("; ", causes))
-                        .next("Restart those nodes with the bundle (see their --without), or stop using the feature.",
+                        .next("Restart those nodes with the bundle (remove it from --without), or stop using the feature.",
                                 "osmia node ls"));
     }
 

@@ -58,7 +58,7 @@ final class CapacityProblems {
     /** The text has no exact amount, because each change of it is a write. */
     private Optional<Problem> check(String kind, String id, String name, PoolUsage.Use use, String unit) {
         long percent = 100 * use.used() / Math.max(1, use.limit());
-        String cause = percent + " % of " + use.limit() + " " + unit + " are used; at the limit nothing can be added.";
+        String cause = percent + " % of " + use.limit() + " " + unit + " are used; at the limit, no more can be added.";
         return Optional.of(percent >= CRITICAL ? Problem.critical(CAPACITY_LOW, kind, id, name, cause)
                 : Problem.warning(CAPACITY_LOW, kind, id, name, cause))
                 .filter(low -> percent >= (known.contains(low.key()) ? RECOVERED : WARNING));

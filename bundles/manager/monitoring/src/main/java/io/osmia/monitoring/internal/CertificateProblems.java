@@ -30,9 +30,9 @@ import java.util.function.BinaryOperator;
 /** Finds certificates near their end: the root, those of ready nodes, and the newest of each client. Not thread-safe. */
 final class CertificateProblems {
 
-    /** Problem: a certificate is in the last tenth of its life, and in its last 90 days; or it has expired. */
+    /** Problem: a certificate has expired, or has less than a tenth of its validity period and less than 90 days left. */
     private static final String CERTIFICATE_ENDING = "certificate-ending";
-    /** Problem: as {@code certificate-ending}, for the cluster's root. */
+    /** Problem: like {@code certificate-ending}, but for the cluster's root certificate. */
     private static final String ROOT_ENDING = "root-ending";
 
     private static final String CLIENTS = "osmia.certificate";
@@ -70,12 +70,13 @@ final class CertificateProblems {
             validity(cluster.getRootCa().getCaCert(), earlier).filter(root -> root.isEnding(now))
                     .ifPresent(
                             root -> found.add(Problem.critical(ROOT_ENDING, "certificate", "", "root", root.cause(now))
-                                    .next("Rotate the root.", "osmia cluster update --rotate-ca")));
+                                    .next("Rotate the root CA.", "osmia cluster update --rotate-ca")));
             clients(view).forEach((name, client) -> {
                 if (client.isEnding(now) && now.isBefore(client.end().plus(ON_RECORD))
                         && !cluster.containsBlacklistedCertificates(name)) {
                     found.add(Problem.warning(CERTIFICATE_ENDING, "certificate", "", name, client.cause(now))
-                            .next("Issue a new one, or revoke the name.", "osmia cluster certificate"));
+                            .next("Issue a new certificate, or revoke this one by its name.",
+                                    "osmia cluster certificate"));
                 }
             });
         }
@@ -84,7 +85,7 @@ final class CertificateProblems {
                 validity(node.getCertificate().getCertificate(), earlier).filter(own -> own.isEnding(now))
                         .ifPresent(own -> found.add(Problem
                                 .warning(CERTIFICATE_ENDING, "node", node.getId(), Texts.name(node), own.cause(now))
-                                .next("The node's log tells why it has not renewed it.",
+                                .next("The node's log shows why it has not renewed it.",
                                         "osmia node inspect " + node.getId())));
             }
         }

@@ -22,7 +22,7 @@ final class ClonedNodes {
             return Optional.empty();
         }
         Problem problem = Problem.warning(NODE_CLONED, "node", node.getId(), node.getDescription().getHostname(),
-                "The node is " + NodeMachine.of(node) + ". A clone of it gets no tasks: "
+                "The node is " + NodeMachine.of(node) + ". A clone of this machine gets no tasks: "
                         + clones.stream().map(NodeMachine::toString).collect(Collectors.joining(", ")) + ".");
         if (node.getStatus().getState() == NodeStatus.State.DOWN) {
             return Optional.of(problem.next(

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Finds nodes that fail again and again, each time too briefly for an alert. Not thread-safe. */
 public final class FlappingNodes {
 
-    /** Problem: a critical problem of a node has come and gone three times within half an hour. */
+    /** Problem: a critical problem of a node has appeared and cleared three times within half an hour. */
     private static final String NODE_FLAPPING = "node-flapping";
 
     private static final Recurrence FLAPPING = new Recurrence(3, Duration.ofMinutes(30), Duration.ofMinutes(5));
@@ -42,8 +42,8 @@ public final class FlappingNodes {
                         now))
                 .map(List::getFirst)
                 .map(last -> Problem.warning(NODE_FLAPPING, "node", last.getId(), last.getName(),
-                        "It keeps failing and returning. Last time: " + last.getReason())
-                        .next("Check its load and its network, or drain it.", "osmia problem ls --ended"))
+                        "The node is flapping: it keeps failing and recovering. Last time: " + last.getReason())
+                        .next("Check the node's load and network, or drain it.", "osmia problem ls --ended"))
                 .toList();
     }
 }

@@ -95,7 +95,7 @@ public final class ManagerLinks {
         }
         return Optional.ofNullable(view.get(Table.NODES, from.nodeId())).filter(_ -> !unreached.isEmpty())
                 .map(node -> Problem.warning(MANAGER_LINK_BROKEN, "node", node.getId(), Texts.name(node),
-                        "The manager does not reach " + String.join(", ", unreached) + ": a failover can fail.")
+                        "The manager cannot reach " + String.join(", ", unreached) + ", so a failover may fail.")
                         .next("Open the port between the machines, or correct --advertise-remote-api or --advertise-raft-api.",
                                 "osmia node doctor"));
     }

@@ -35,7 +35,7 @@ record OverdueRuns(Service job, Schedule schedule, JobRuns record, ServiceProble
                 .plus(Times.of(run.getStarted()).until(Times.of(run.getEnded())).multipliedBy(2))
                 .isBefore(facts.now()));
         return when(unusual && isOverdue(schedule.times().next(start)),
-                "The run of %s has not ended, and holds up the later runs.", start);
+                "The run of %s has not finished, and blocks the later runs.", start);
     }
 
     private Optional<String> alwaysReplaced() {
@@ -43,7 +43,7 @@ record OverdueRuns(Service job, Schedule schedule, JobRuns record, ServiceProble
                 .takeWhile(run -> run.getResult() == JobRun.Result.REPLACED).count();
         Instant since = Times.of(record.hasLastSuccess() ? record.getLastSuccess() : job.getMeta().getCreatedAt());
         return when(replaced >= REPLACED_IN_A_ROW && isOverdue(since),
-                "No run has succeeded since %s: the next run stops each before its end.", since);
+                "No run has succeeded since %s: each run is replaced by the next before it finishes.", since);
     }
 
     private Optional<String> notStarted() {

@@ -15,10 +15,10 @@ import java.util.stream.Collectors;
 /** Finds the published ports that no client can reach, or only past the firewalls (rule 5.19). */
 final class PortProblems {
 
-    /** Problem: the firewall of no machine admits a published port. */
+    /** Problem: the firewalls of all nodes block a published port. */
     private static final String PORT_CLOSED = "port-closed";
 
-    /** Problem: a published port that all firewalls refuse is open on a machine without one. */
+    /** Problem: a published port that all firewalls block is open on a machine without one. */
     private static final String FIREWALL_MISSING = "firewall-missing";
 
     private static final int MOST_NAMES = 5;
@@ -45,13 +45,13 @@ final class PortProblems {
                                         + firewalls.withoutFirewall().stream().limit(MOST_NAMES)
                                                 .collect(Collectors.joining(", "))
                                         + ".")
-                        .next("If the port is private, turn on ufw or firewalld there too. Otherwise run this on the other machines.",
+                        .next("If the port is private, turn on ufw or firewalld there too. Otherwise run this command on the other machines.",
                                 firewalls.rules(closed)));
             } else {
                 problems.add(Problem
                         .warning(PORT_CLOSED, "service", service.getId(), service.getSpec().getAnnotations().getName(),
-                                "The firewall of no machine admits its port " + closed + ".")
-                        .next("If the port is private, publish it on 127.0.0.1 or not at all. Otherwise run this on each machine.",
+                                "The firewalls of all nodes block the service's port " + closed + ".")
+                        .next("If the port is private, publish it on 127.0.0.1 or not at all. Otherwise run this command on each machine.",
                                 firewalls.rules(closed)));
             }
         }

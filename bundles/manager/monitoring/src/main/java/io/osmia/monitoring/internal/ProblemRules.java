@@ -20,20 +20,20 @@ import java.util.stream.Collectors;
 /** The problems of managers and nodes, with their texts. */
 public final class ProblemRules {
 
-    /** Problem: the managers have no majority. */
+    /** Problem: the managers have no quorum. */
     private static final String NO_LEADER = "no-leader";
-    /** Problem: the leader has changes, and commits none of them. */
+    /** Problem: the leader cannot commit its pending changes. */
     public static final String LEADER_STALLED = "leader-stalled";
 
-    /** Problem: the managers lose their majority if one more fails. */
+    /** Problem: the managers lose their quorum if one more fails. */
     private static final String QUORUM_AT_RISK = "quorum-at-risk";
     /** Problem: a manager does not answer the leader. */
     private static final String MANAGER_UNREACHABLE = "manager-unreachable";
-    /** Problem: the manager that answers cannot write its Raft log, as on a full disk. */
+    /** Problem: the manager that you are connected to cannot write its Raft log, as on a full disk. */
     private static final String MANAGER_LOG_FAILED = "manager-log-failed";
     /** Problem: a node sends no heartbeats. */
     private static final String NODE_DOWN = "node-down";
-    /** Problem: many nodes have fallen silent at once. */
+    /** Problem: many nodes stopped sending heartbeats at the same time. */
     private static final String NODES_SILENT = "nodes-silent";
 
     /** Problem: a node's container engine has stopped or hangs. */
@@ -42,11 +42,11 @@ public final class ProblemRules {
     /** Problem: all nodes are down, drained or paused. */
     private static final String NO_ACTIVE_NODE_CODE = "no-active-node";
 
-    /** Problem: the cluster is a rehearsal, and writes no backups. */
+    /** Problem: the cluster was restored with {@code --rehearsal}, and writes no backups. */
     private static final String REHEARSAL = "rehearsal";
 
     static final Problem IN_REHEARSAL = Problem.warning(REHEARSAL, "cluster", "", "backups",
-            "This cluster is a rehearsal: it writes no backup, sends no alert and orders no certificate.")
+            "This cluster was restored with --rehearsal: it writes no backups, sends no alerts and orders no certificates.")
             .next("If it replaces the real cluster, end the rehearsal.",
                     "osmia cluster update --label-rm " + BackupSettings.REHEARSAL);
 
@@ -91,8 +91,9 @@ public final class ProblemRules {
             return problem.next("If no election follows, read the logs of the managers.", "journalctl -u osmia");
         }
         return problem.next(
-                "Start managers until " + quorum + " of " + members.size() + " reach each other. If they are lost for"
-                        + " good or have new addresses, stop this node and see what it would keep as the only manager.",
+                "Start managers until " + quorum + " of " + members.size()
+                        + " reach each other. If they are permanently lost"
+                        + " or have new addresses, stop this node and see what it would keep as the only manager.",
                 "osmia cluster recover --dry-run");
     }
 
@@ -115,7 +116,7 @@ public final class ProblemRules {
         return FeatureLevel.refusal(node).filter(_ -> node.getStatus().getState() != NodeStatus.State.READY)
                 .map(reason -> Problem
                         .critical(NODE_DOWN, "node", node.getId(), Texts.name(node),
-                                "The node is refused: " + reason + ".")
+                                "The leader rejects the node: " + reason + ".")
                         .next("Its tasks are replaced when it is DOWN. Install the right version there, or remove the node.",
                                 "osmia node ls"));
     }
@@ -125,20 +126,22 @@ public final class ProblemRules {
         if (node.getState() == NodeStatus.State.DOWN) {
             return Optional.of(Problem.critical(NODE_DOWN, "node", node.getId(), node.getHostname(),
                     "The node is down" + (node.getMessage().isEmpty() ? "." : ": " + node.getMessage()))
-                    .next("Start it again, or remove it if it is gone for good.", command));
+                    .next("Start the node again, or remove it if it is permanently gone.", command));
         }
         if (member && !node.getReachable()) {
             return Optional.of(Problem
                     .warning(MANAGER_UNREACHABLE, "node", node.getId(), node.getHostname(),
                             "The manager is unreachable.")
-                    .next("Start it again, or check its connection to the other managers.", command));
+                    .next("Start the manager again, or check its connection to the other managers.", command));
         }
         return Optional.empty();
     }
 
     static Problem ofSilentNodes(int count) {
-        return Problem.critical(NODES_SILENT, "cluster", "", "nodes", "Many nodes have fallen silent at once. " + count
-                + " of them keep their tasks for now, and are declared DOWN a few at a time.")
+        return Problem
+                .critical(NODES_SILENT, "cluster", "", "nodes",
+                        "Many nodes stopped sending heartbeats at the same time. " + count
+                                + " of them keep their tasks for now, and are declared DOWN a few at a time.")
                 .next("Check the network and the load of the leader.", "osmia node ls");
     }
 
@@ -153,7 +156,7 @@ public final class ProblemRules {
         return ExecutorClaims.lostEngines(node.getDescription().getEngine()).entrySet().stream().findFirst()
                 .map(engine -> Problem.critical(ENGINE_DOWN, "node", node.getId(), node.getDescription().getHostname(),
                         "The " + engine.getKey() + " engine is unavailable: " + engine.getValue())
-                        .next("Start or restart it on that machine. If it is gone for good, restart the node.",
+                        .next("Start or restart it on that machine. If it was removed permanently, restart the node.",
                                 "systemctl status " + engine.getKey()));
     }
 }

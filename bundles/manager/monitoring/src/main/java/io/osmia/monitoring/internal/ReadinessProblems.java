@@ -64,14 +64,15 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
                         : task.getStatus().getErr());
         Problem problem = TASKS_UNREADY.of(service, down, cause);
         return ServiceProblems.withTask(
-                problem.next("Read the output of the task, and check the probe.", "osmia service logs " + name()),
+                problem.next("Read the task's logs, and check the probe.", "osmia service logs " + name()),
                 task);
     }
 
     private String traffic(List<Task> unready) {
         long busy = unready.stream().filter(this::isBusy).count();
         return busy == 0 ? "get no traffic"
-                : "are unready, " + busy + " for late answers; late tasks get the traffic that no ready task can take";
+                : "are unready, " + busy
+                        + " because their probe timed out; those still get traffic if no ready task can take it";
     }
 
     private boolean isBusy(Task task) {
@@ -93,7 +94,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
         }
         return ServiceProblems.withTask(ROLE_VACANT.of(service, false,
                 vacancy(vacant))
-                .next("Read the output of the tasks, and check the role's probe.", "osmia service logs " + name()),
+                .next("Read the tasks' logs, and check the role's probe.", "osmia service logs " + name()),
                 null);
     }
 
@@ -150,7 +151,7 @@ record ReadinessProblems(ServiceProblems.Facts facts, Service service) {
     private Optional<Concern> blocked(String what, String veto, String override) {
         return ServiceProblems.withTask(
                 STOP_BLOCKED.of(service, false, what + " waits: " + veto + ".")
-                        .next("Bring the missing replicas back, or accept an outage with 'osmia " + override + "'.",
+                        .next("Fix the unavailable replicas, or accept an outage with 'osmia " + override + "'.",
                                 "osmia service ps " + name()),
                 null);
     }

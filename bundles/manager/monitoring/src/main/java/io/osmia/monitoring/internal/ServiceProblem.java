@@ -34,10 +34,10 @@ enum ServiceProblem {
     /** Problem: an update or a drain has waited too long for enough ready replicas. */
     STOP_BLOCKED("stop-blocked", "blocked", 0, Timing.WHILE_GATED),
 
-    /** Problem: no executor observes a task, so it would not be replaced if it ended. */
+    /** Problem: no executor monitors a task, so it would not be replaced if it exited. */
     TASKS_UNOBSERVED("tasks-unobserved", "unobserved", 0, Timing.AT_CHANGES),
 
-    /** Problem: a global service fits no node, a server has ended for good, or tasks are missing too long for any other cause. */
+    /** Problem: a global service fits no node, a service has exited and is not restarted, or tasks are missing too long for any other cause. */
     TASKS_MISSING("tasks-missing", "missing", 7, Timing.WHILE_SHORT),
 
     /** Problem: a run of a periodic job hangs, or its runs do not start or end. */
@@ -52,7 +52,7 @@ enum ServiceProblem {
     /** Problem: an update or a rollback has changed no task for too long. */
     UPDATE_STALLED("update-stalled", "degraded", 0, Timing.WHILE_UPDATING),
 
-    /** Problem: a task runs on too long after its grace period. */
+    /** Problem: a task is still running long after its stop grace period. */
     TASKS_NOT_STOPPING("tasks-not-stopping", "degraded", 0, Timing.WHILE_STOPPING),
 
     /** Problem: no ready task has confirmed one of its service's roles for a minute. */

@@ -172,7 +172,7 @@ final class ServiceProblems {
             // Only a rollback by a user keeps the withdrawn spec as the previous one (rule 3.6.6).
             case ROLLBACK_STARTED, ROLLBACK_COMPLETED -> service.hasPreviousSpec() ? Optional.empty()
                     : failedUpdate(ROLLED_BACK, "The update was rolled back",
-                            "Deploy a version that works, or acknowledge this.", "history");
+                            "Deploy a version that works, or acknowledge this problem.", "history");
             case UPDATING -> blocked().or(this::unpromoted);
             case UNKNOWN, COMPLETED, UNRECOGNIZED -> Optional.empty();
         };
@@ -226,7 +226,8 @@ final class ServiceProblems {
         }
         return withTask(
                 UPDATE_STALLED.of(service, false, "No task has changed " + tooLong() + " The status of the update: "
-                        + service.getUpdateStatus().getMessage()).next("See which tasks it waits for.", command("ps")),
+                        + service.getUpdateStatus().getMessage())
+                        .next("Check which tasks the update waits for.", command("ps")),
                 null);
     }
 
@@ -244,7 +245,8 @@ final class ServiceProblems {
     private Optional<Concern> overdue() {
         return OverdueRuns.cause(facts, service).filter(_ -> tasks.held.isEmpty())
                 .flatMap(cause -> withTask(RUN_OVERDUE.of(service, false, cause)
-                        .next("See its runs; --schedule-timeout ends those that hang.", command("runs")), null));
+                        .next("Check the job's runs; --schedule-timeout stops runs that hang.", command("runs")),
+                        null));
     }
 
     /** An old migration may refuse the newer schema. */
@@ -264,7 +266,7 @@ final class ServiceProblems {
                         : failuresOf(run.getIteration()).max(BY_END).map(this::failure).orElse("its tasks are gone."))
                 .or(() -> failed.map(this::failure))
                 .flatMap(cause -> withFailure(RUN_FAILED.of(service, false, "The last run has not succeeded: " + cause)
-                        .next("See its runs, and their output.", command("runs")), failed.orElse(null)));
+                        .next("Check the job's runs and their logs.", command("runs")), failed.orElse(null)));
     }
 
     private Optional<JobRun> lastRun() {
@@ -325,7 +327,7 @@ final class ServiceProblems {
 
     private Optional<Concern> slowLoop() {
         return Optional.ofNullable(loops.latest()).filter(_ -> loops.slow() > 0 && census.wanted() > 0)
-                .flatMap(task -> withNextStep(TASKS_FAILING.of(service, false, "Tasks keep ending; " + failure(task)),
+                .flatMap(task -> withNextStep(TASKS_FAILING.of(service, false, "Tasks keep exiting; " + failure(task)),
                         task));
     }
 
@@ -335,10 +337,10 @@ final class ServiceProblems {
                 || !Ticker.hasPassed(UPDATE_OUTAGE, since, facts.now())) {
             return Optional.empty();
         }
-        String cause = "An update has stopped its last task, and none has run for more than "
+        String cause = "An update has stopped the service's last task, and none has run for more than "
                 + GoDuration.format(Times.of(UPDATE_OUTAGE)) + ".";
         return withTask(TASKS_MISSING.of(service, true, cause)
-                .next("Look at the output and the health check of the new task, or roll back.", command("logs")),
+                .next("Check the logs and the health check of the new task, or roll back.", command("logs")),
                 tasks.starting.values().stream().findFirst().orElse(null));
     }
 
@@ -351,13 +353,14 @@ final class ServiceProblems {
         if (census.fitsNoNode()) {
             return withTask(
                     TASKS_MISSING.of(service, critical, "No task runs: no ready and active node meets the constraints.")
-                            .next("Compare them with the nodes and their labels.", command("inspect")),
+                            .next("Compare the constraints with the nodes and their labels.", command("inspect")),
                     null);
         }
         if (census.abandoned() instanceof Task task) {
             return withFailure(TASKS_MISSING.of(service, critical,
-                    count + "; the restart policy starts no other after " + failure(task))
-                    .next("Start it again, with a policy that restarts it.", command("update --restart-condition any")),
+                    count + "; the restart policy starts no new task after " + failure(task))
+                    .next("Start the service again, with a restart policy that restarts it.",
+                            command("update --restart-condition any")),
                     task);
         }
         // An update and repeated tasks may lack one task after the other for hours.
@@ -367,7 +370,7 @@ final class ServiceProblems {
                 ? isLongAgo(tasks.lastChange(service), updatePauses())
                 : isLongAgo(shortSince, restartDelay());
         return lasting ? withTask(TASKS_MISSING.of(service, critical, count + ", " + tooLong())
-                .next("See the states of its tasks.", command("ps -a")), null) : Optional.empty();
+                .next("Check the states of the service's tasks.", command("ps -a")), null) : Optional.empty();
     }
 
     /** A node that is not ready cannot report a stop, and has a problem of its own. */
@@ -380,7 +383,8 @@ final class ServiceProblems {
                 .findFirst()
                 .flatMap(task -> withTask(TASKS_NOT_STOPPING.of(service, false,
                         Texts.name(task, facts.view()) + " has been stopping " + tooLong())
-                        .next("Look at the engine and the log of its node.", "osmia task inspect " + task.getId()),
+                        .next("Check the container engine and the log on the task's node.",
+                                "osmia task inspect " + task.getId()),
                         task));
     }
 
@@ -390,12 +394,12 @@ final class ServiceProblems {
             Task task = tasks.held.firstEntry().getValue();
             String many = tasks.held.size() == 1 ? "1 task waits: " : tasks.held.size() + " tasks wait: ";
             return withTask(TASKS_WAITING.of(service, critical, many + task.getStatus().getErr())
-                    .next("See the reason for each node.", "osmia task why " + task.getId()), task);
+                    .next("This command shows why each node was rejected.", "osmia task why " + task.getId()), task);
         }
         return tasks.starting.values().stream().findFirst().filter(task -> isLongAgo(task.getMeta().getUpdatedAt()))
                 .flatMap(task -> withTask(TASKS_WAITING.of(service, critical,
                         Texts.name(task, facts.view()) + " has been " + task.getStatus().getState() + " " + tooLong())
-                        .next("Look at its image, its health check and its node.",
+                        .next("Check the task's image, health check and node.",
                                 "osmia task inspect " + task.getId()),
                         task));
     }
@@ -406,7 +410,7 @@ final class ServiceProblems {
         }
         Task task = tasks.unobserved.firstEntry().getValue();
         String others = tasks.unobserved.size() == 1 ? "" : " and " + (tasks.unobserved.size() - 1) + " more";
-        String cause = "No executor observes " + Texts.name(task, facts.view()) + others + ": "
+        String cause = "No executor monitors " + Texts.name(task, facts.view()) + others + ": "
                 + task.getStatus().getErr();
         return withTask(TASKS_UNOBSERVED.of(service, counts.getRunning() == 0, cause).next(
                 "Check the engine and the executor's settings, or roll the executor back.",
@@ -426,8 +430,8 @@ final class ServiceProblems {
         Optional<Task> kept = facts.view().find(Table.TASKS, By.service(service.getId())).stream()
                 .filter(task -> staysWithData(TaskConditions.of(facts.view(), task))).min(TaskFacts.BY_SLOT);
         if (kept.isPresent()) {
-            cause += " They stay with their data, and get traffic while their machines answer.";
-            step = "Start those nodes again. If a machine is off for good, "
+            cause += " They are not replaced, because their volumes are on those nodes. They get traffic as long as they are reachable.";
+            step = "Start those nodes again. If a machine is permanently gone, "
                     + PinnedTasks.advice(facts.view(), kept.get());
         }
         return withTask(TASKS_LOST.of(service, lost == counts.getRunning(), cause).next(step, command("ps")), null);
@@ -467,9 +471,9 @@ final class ServiceProblems {
 
     private Optional<Concern> withNextStep(Problem problem, Task failed) {
         return withFailure(Rejections.byNode(failed)
-                ? problem.next("The task has not run. Correct the service or the node, as its error says.",
+                ? problem.next("The task has not run. Fix the service or the node according to the task's error.",
                         command("ps"))
-                : problem.next("Read the output of the failed task.", command("logs")), failed);
+                : problem.next("Read the logs of the failed task.", command("logs")), failed);
     }
 
     private Optional<Concern> withFailure(Problem problem, @Nullable Task failed) {

@@ -15,7 +15,7 @@ final class SlowCatchUps {
 
     static final String ADVICE = "Wait for the transfer. If it is too slow, check the link to the leader.";
 
-    /** Problem: a manager that was away is still receiving the leader's snapshot. */
+    /** Problem: a manager that was down is still receiving the leader's snapshot. */
     private static final String MANAGER_CATCHING_UP = "manager-catching-up";
 
     /** Polls are five seconds apart. */
@@ -33,7 +33,7 @@ final class SlowCatchUps {
             Node node = view.get(Table.NODES, member.nodeId());
             if (progress != null && node != null && polls.getOrDefault(node.getId(), 0) > QUIET_POLLS) {
                 problems.add(Problem.warning(MANAGER_CATCHING_UP, "node", node.getId(), Texts.name(node),
-                        "The manager confirms no changes yet. It has received " + progress.text() + ".")
+                        "The manager is still catching up with the leader. It has received " + progress.text() + ".")
                         .next(ADVICE, "osmia node doctor"));
             }
         }

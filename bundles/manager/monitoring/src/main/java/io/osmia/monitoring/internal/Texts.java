@@ -48,7 +48,7 @@ final class Texts {
         if (TaskIndex.hasFailed(task)) {
             return "has failed: " + cut(task.getStatus().getErr());
         }
-        return task.getStatus().getState() == TaskState.COMPLETE ? "has ended with exit code 0" : "was stopped";
+        return task.getStatus().getState() == TaskState.COMPLETE ? "exited with code 0" : "was stopped";
     }
 
     /** The image, or the kind of a generic task. */

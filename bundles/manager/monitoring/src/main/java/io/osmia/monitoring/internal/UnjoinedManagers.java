@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Finds the nodes that should be managers, and stay outside the raft group (rule 8.4.10). Not thread-safe. */
 final class UnjoinedManagers {
 
-    /** Problem: a node has the role manager, but does not get into the Raft group. */
+    /** Problem: a node has the role manager, but cannot join the Raft group. */
     private static final String MANAGER_NOT_IN_RAFT = "manager-not-in-raft";
     /** Polls are five seconds apart. Unlike the clock, they stop while the leader does not run. */
     private static final int POLLS_TO_JOIN = 6;

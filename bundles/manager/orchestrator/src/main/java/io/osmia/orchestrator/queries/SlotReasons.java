@@ -38,7 +38,7 @@ public record SlotReasons(View view, PlacementRules placement, Instant now) {
         SlotPlan plan = SlotPlanner.decide(facts, false);
         if (plan.reason().isEmpty() && facts.set().rollout().isPresent()
                 && UpdateNeed.of(facts) instanceof UpdateNeed.Admission) {
-            return "it is outdated, and waits for its turn in the update";
+            return "the task is outdated, and waits for its turn in the update";
         }
         return new PlannedStops().take(view, plan).orElse(plan.reason());
     }

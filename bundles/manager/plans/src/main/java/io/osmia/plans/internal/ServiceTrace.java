@@ -229,7 +229,7 @@ final class ServiceTrace {
 
     private Optional<String> withoutData(Task task, View end) {
         return DataScheduling.missedData(origin, end, task).map(data -> name + "." + task.getSlot() + " will run on "
-                + nodeName(task, end) + " without its data, which are in " + data);
+                + nodeName(task, end) + " without its data, which is in " + data);
     }
 
     private long wanted(View end, List<Task> live) {

@@ -87,7 +87,7 @@ record Gang(Round round, Strategies.Ready strategy, CallTracker tracker, Functio
         String error = outcome.decisions().stream().filter(Decision.Refuse.class::isInstance).findFirst()
                 .map(refusal -> refusal.task().getStatus().getErr() + "; " + name + " places the " + all.tasks().size()
                         + " waiting tasks together, and not all fit")
-                .orElse("no suitable node (" + name + " refuses the nodes that have room)");
+                .orElse("no suitable node (" + name + " rejects all nodes with free capacity)");
         return all.tasks().stream().flatMap(task -> TaskStatuses.refusal(task, error, false).stream()).toList();
     }
 

@@ -115,7 +115,7 @@ class ExplainerTest {
                 .setSpec(NodeSpec.newBuilder().setAvailability(NodeSpec.Availability.DRAIN))
                 .build());
         assertThat(reasons()).containsExactly(
-                "the node is DOWN", "the node takes no new tasks, its availability is DRAIN");
+                "the node is DOWN", "the node accepts no new tasks, its availability is DRAIN");
         assertThat(objections()).containsOnlyKeys("n0", "n1");
     }
 
@@ -136,8 +136,8 @@ class ExplainerTest {
                 .setMemoryBytes(768 << 20);
         put(Table.TASKS, running("a").build());
         assertThat(reasons()).containsExactly(
-                "it reserves 1.5 CPUs, and 0.5 of 2 are unreserved",
-                "it reserves 768 MiB of memory, and 256 MiB of 1024 MiB are unreserved");
+                "the task reserves 1.5 CPUs, and 0.5 of 2 are unreserved",
+                "the task reserves 768 MiB of memory, and 256 MiB of 1024 MiB are unreserved");
     }
 
     @ParameterizedTest
@@ -151,7 +151,7 @@ class ExplainerTest {
                 .addAllGeneric(GenericResources.parse("gpu=2"));
         put(Table.TASKS, running("first").setNodeId("n0")
                 .addAllAssignedGenericResources(other.getDescription().getResources().getGenericList()).build());
-        assertThat(reasons()).containsExactly("it reserves 2 gpu, and " + free + " are unreserved");
+        assertThat(reasons()).containsExactly("the task reserves 2 gpu, and " + free + " are unreserved");
     }
 
     @Test

@@ -108,7 +108,7 @@ class VolumesTest {
         volume("v1", Scope.SINGLE_NODE, Sharing.NONE, Volume.Builder::clearVolumeInfo);
         scene.run();
         waits(task, "2 nodes",
-                "volume name-v1 is not made yet, see 'osmia volume inspect'");
+                "volume name-v1 is not created yet, see 'osmia volume inspect'");
         change("v1", volume -> volume.getVolumeInfoBuilder().setVolumeId("made"));
         scene.run();
         assertThat(volumesOf(task)).containsExactly("v1");
@@ -231,7 +231,7 @@ class VolumesTest {
         volume("v2", Scope.MULTI_NODE, Sharing.ALL);
         task(mount("name-v1", "/a", false));
         waits(task(mount("name-v2", "/a", false)), "1 node",
-                "volume name-v2 has a driver that takes no more volumes there");
+                "volume name-v2 has a driver whose volume limit on this node is reached");
         assertThat(volumesOf(task(mount("name-v1", "/a", false)))).containsExactly("v1");
     }
 

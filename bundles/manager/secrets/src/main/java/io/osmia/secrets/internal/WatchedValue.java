@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** The last answer for a secret, and the tasks that follow it. Thread-safe. */
 final class WatchedValue {
 
-    /** Problem: a secret's provider gives no value. */
+    /** Problem: a secret's provider returns no value. */
     private static final String SECRET_UNAVAILABLE = "secret-unavailable";
 
     /** A task that follows a value. */

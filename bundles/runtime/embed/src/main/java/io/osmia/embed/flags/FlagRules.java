@@ -43,9 +43,9 @@ public final class FlagRules {
         boolean joins = values.containsKey(NodeSetting.JOIN_ADDR);
         if (values.containsKey(NodeSetting.JOIN_TOKEN) && !joins) {
             throw new UsageException(
-                    "a join token was given and no --join-addr; name a manager's HOST:PORT, or take the "
+                    "a join token was given and no --join-addr; name a manager's HOST:PORT, or remove the "
                             + "token (--join-token, " + NodeSetting.JOIN_TOKEN.variable()
-                            + ") away to initialize a cluster");
+                            + ") to initialize a cluster");
         }
         if (isOn(values, NodeSetting.FORCE_NEW_CLUSTER) && joins) {
             throw new UsageException(

@@ -133,7 +133,7 @@ public final class Authorization implements ServerInterceptor {
     private static Optional<Status> formerRoot(Caller peer, @Nullable PeerChain chain) {
         return peer.isClient() && !peer.expired() && chain != null && !chain.isTrusted()
                 ? denied("Permission denied: the certificate of " + peer.nodeId()
-                        + " ended with a rotation of the root; 'osmia cluster certificate' issues a new one")
+                        + " became invalid when the root CA was rotated; 'osmia cluster certificate' issues a new one")
                 : Optional.empty();
     }
 
@@ -203,7 +203,7 @@ public final class Authorization implements ServerInterceptor {
                     + " cannot be limited to your teams; ask an operator");
         }
         if (caller.caller().isTask() && !rule.forProxies() && !rule.insecure()) {
-            return denied("Permission denied: " + KnownService.shortName(method) + " is closed to the socket of a task,"
+            return denied("Permission denied: " + KnownService.shortName(method) + " is not allowed on a task's socket,"
                     + " which reads only nodes, networks, services and tasks; use the certificate of a viewer");
         }
         List<String> roles = rule.allows(role) ? List.of(role) : rule.roles(); // a refusal lists the roles of nodes

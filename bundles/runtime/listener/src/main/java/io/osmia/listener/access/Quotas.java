@@ -93,7 +93,7 @@ public final class Quotas {
         Account account = accounts.computeIfAbsent(name, Account::new);
         if (account.calls >= most) {
             throw Status.RESOURCE_EXHAUSTED.withDescription(name + " has " + most
-                    + " calls in progress at this manager, which is the limit; end some of them first").asException();
+                    + " calls in progress at this manager, which is the limit; close some of them first").asException();
         }
         account.calls++;
         return account;

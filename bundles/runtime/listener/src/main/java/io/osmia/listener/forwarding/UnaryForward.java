@@ -153,7 +153,7 @@ final class UnaryForward extends ServerCall.Listener<byte[]> {
 
     private Status behind(long version, String reason) {
         return Status.UNAVAILABLE.withDescription("the leader has answered " + KnownService.shortName(method)
-                + ", but this manager does not get to version " + version + " of the store: " + reason
+                + ", but this manager has not caught up to version " + version + " of the store: " + reason
                 + "; look before trying again");
     }
 

@@ -83,7 +83,7 @@ public final class ClusterSettings implements PluginConfiguration, Configuration
         if (value.startsWith(SECRET)) {
             boolean text =
                     (password || setting.type().equals("String")) && !setting.several() && setting.options().isEmpty();
-            return text ? Optional.empty() : Optional.of("is no free text, so it cannot name a secret");
+            return text ? Optional.empty() : Optional.of("is not a free-text setting, so it cannot name a secret");
         }
         if (password) {
             return Optional.of("is a password, and viewers read settings; create a secret, and give secret:NAME");

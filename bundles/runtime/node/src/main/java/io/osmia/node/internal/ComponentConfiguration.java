@@ -50,7 +50,7 @@ record ComponentConfiguration(Dictionary<String, Object> properties, List<String
         if (settings.get(SWITCH) instanceof Setting off && off.source().equals(PluginConfiguration.CLUSTER)
                 && Boolean.FALSE.equals(values.properties.get(SWITCH)) && known.containsKey(FAULT)) {
             values.properties.put(FAULT,
-                    "the cluster has enabled=false; '" + off.file() + " enabled=' takes that back");
+                    "the cluster has enabled=false; '" + off.file() + " enabled=' resets that");
         }
         if (!values.faults.isEmpty() && known.containsKey(SWITCH)) {
             values.properties.put(SWITCH, false);

@@ -33,7 +33,8 @@ record DeclaredSetting(String key, String type, boolean several, List<String> op
                     .toArray(String[]::new);
         }
         return switch (type) {
-            case BOOLEAN -> SettingText.bool(text).orElseThrow(() -> new IllegalArgumentException("is true or false"));
+            case BOOLEAN ->
+                SettingText.bool(text).orElseThrow(() -> new IllegalArgumentException("must be true or false"));
             case "Long" -> number(text, Long.MAX_VALUE);
             case "Double", "Float" -> decimal(text);
             case "Integer", "Short", "Byte" -> Math.toIntExact(number(text, Integer.MAX_VALUE));
@@ -45,9 +46,10 @@ record DeclaredSetting(String key, String type, boolean several, List<String> op
         boolean bytes = key.endsWith("bytes");
         OptionalLong number = bytes ? SettingText.bytes(text) : SettingText.whole(text);
         if (number.isEmpty() || number.getAsLong() < least || number.getAsLong() > Math.min(most, greatest)) {
-            throw new IllegalArgumentException("is a whole number" + (bytes ? " of bytes such as 67108864 or 64M" : "")
-                    + (least > Long.MIN_VALUE ? ", " + least + " or more" : "")
-                    + (most < Long.MAX_VALUE ? ", at most " + most : ""));
+            throw new IllegalArgumentException(
+                    "must be a whole number" + (bytes ? " of bytes such as 67108864 or 64M" : "")
+                            + (least > Long.MIN_VALUE ? ", " + least + " or more" : "")
+                            + (most < Long.MAX_VALUE ? ", at most " + most : ""));
         }
         return number.getAsLong();
     }
@@ -56,7 +58,7 @@ record DeclaredSetting(String key, String type, boolean several, List<String> op
         try {
             return new BigDecimal(SettingText.word(text)).doubleValue();
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("is a number such as 0.5", e);
+            throw new IllegalArgumentException("must be a number such as 0.5", e);
         }
     }
 
@@ -64,7 +66,7 @@ record DeclaredSetting(String key, String type, boolean several, List<String> op
         return options.stream()
                 .filter(word::equalsIgnoreCase)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("is one of " + String.join(", ", options)));
+                .orElseThrow(() -> new IllegalArgumentException("must be one of " + String.join(", ", options)));
     }
 
     /**

@@ -146,7 +146,7 @@ final class NodeLoop implements AutoCloseable {
         roles.follow(StartFailure.class, failure -> events.add(new NodeEvent.Failed(failure.message())));
         roles.hold(SessionNews.class, message -> events.add(new NodeEvent.Told(message)));
         if (certificates.expired()) {
-            LOG.warn("node: its certificate has ended; the managers renew it within their --expired-grace, a week by"
+            LOG.warn("node: its certificate has expired; the managers renew it within their --expired-grace, a week by"
                     + " default. After that time, start all managers with a longer one");
         }
         // Taking over workloads that are still running does not require a manager.
@@ -213,7 +213,7 @@ final class NodeLoop implements AutoCloseable {
             return;
         }
         if (state instanceof State.Managing) {
-            LOG.info("node: is no manager any more, and goes on as a worker");
+            LOG.info("node: is no longer a manager, and continues as a worker");
         }
         endManager();
         start.wipeRaft();
@@ -237,7 +237,7 @@ final class NodeLoop implements AutoCloseable {
         if (clock.now().isAfter(certificate.getNotAfter().toInstant())
                 && (present == null
                         || present.members().stream().noneMatch(member -> member.nodeId().equals(nodeId)))) {
-            return Optional.of("is no member of the raft group, and its certificate has expired");
+            return Optional.of("is not a member of the raft group, and its certificate has expired");
         }
         if (present == null) {
             return Optional.empty();
@@ -248,7 +248,7 @@ final class NodeLoop implements AutoCloseable {
         }
         Node node = present.view().get(Table.NODES, nodeId);
         return FormerManager.is(node, certificate, Optional.of(present))
-                ? Optional.of("was demoted, and shows its certificate from before")
+                ? Optional.of("was demoted, and still presents its manager certificate")
                 : Optional.empty();
     }
 
@@ -273,7 +273,7 @@ final class NodeLoop implements AutoCloseable {
 
     private void waitedLongEnough() {
         if (state instanceof State.Demoted demoted && demoted.second()) {
-            LOG.warn("node: was removed from the raft group, but is a manager by its certificate: joins anew");
+            LOG.warn("node: was removed from the raft group, but is a manager by its certificate: joining again");
             beginManager();
         } else {
             state = State.Demoted.waiting(true);

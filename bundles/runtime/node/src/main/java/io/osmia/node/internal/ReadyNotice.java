@@ -34,6 +34,6 @@ final class ReadyNotice {
         given = true;
         return Optional.of(manager
                 ? "ready, and accepts commands on " + socket + "; try 'osmia --socket \"" + socket + "\" node ls'"
-                : "ready, and takes tasks; a worker accepts no commands, so ask a manager: osmia node ls");
+                : "ready, and accepts tasks; a worker accepts no commands, so ask a manager: osmia node ls");
     }
 }

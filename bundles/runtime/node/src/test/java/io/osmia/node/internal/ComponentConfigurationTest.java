@@ -116,9 +116,9 @@ class ComponentConfigurationTest {
                 values("enabled = true\n\nmode = isolatd\nlog.max.bytes = lots\nparallel = 0\n");
 
         assertThat(values.faults()).containsExactlyInAnyOrder(
-                file + ": mode is one of plain, isolated, not 'isolatd' (line 3)",
-                file + ": log.max.bytes is a whole number of bytes such as 67108864 or 64M, 0 or more, not 'lots' (line 4)",
-                file + ": parallel is a whole number, 1 or more, not '0' (line 5)");
+                file + ": mode must be one of plain, isolated, not 'isolatd' (line 3)",
+                file + ": log.max.bytes must be a whole number of bytes such as 67108864 or 64M, 0 or more, not 'lots' (line 4)",
+                file + ": parallel must be a whole number, 1 or more, not '0' (line 5)");
         assertThat(values.properties().get("enabled")).isEqualTo(false);
         assertThat(values.properties().get("mode")).isNull();
         assertThat((String) values.properties().get("settings.fault")).contains("isolatd").contains("lots");

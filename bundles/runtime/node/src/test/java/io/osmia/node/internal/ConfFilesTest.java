@@ -62,7 +62,7 @@ class ConfFilesTest {
 
         assertThatThrownBy(() -> ConfFiles.read(shipped, own))
                 .isInstanceOf(StateException.class)
-                .hasMessageContainingAll(file.toString(), "line 1: this has a NUL");
+                .hasMessageContainingAll(file.toString(), "line 1: the file contains a NUL");
     }
 
     @Test

@@ -22,7 +22,7 @@ class ReadyNoticeTest {
     @Test
     void aWorkerNeedsNoSocket() {
         notice.hasSession();
-        assertThat(notice.text(false)).get().asString().startsWith("ready, and takes tasks");
+        assertThat(notice.text(false)).get().asString().startsWith("ready, and accepts tasks");
     }
 
     @Test

@@ -94,15 +94,15 @@ class SettingsTest {
 
         assertThatThrownBy(settings::requireSound)
                 .hasMessageContaining(
-                        "conf/io.osmia.node.cfg: availability is one of active, pause, drain, not 'Paused'");
+                        "conf/io.osmia.node.cfg: availability must be one of active, pause, drain, not 'Paused'");
     }
 
     @Test
     void whatAFlagSaysWrongIsToldByTheFlagsName() {
         assertThatThrownBy(flags.with("availability", "Paused").settings()::requireSound)
-                .hasMessage("--availability is one of active, pause, drain, not 'Paused'");
+                .hasMessage("--availability must be one of active, pause, drain, not 'Paused'");
         assertThatThrownBy(new Flags(state).with("expired.grace", "soon").settings()::requireSound)
-                .hasMessage("--expired-grace is a time such as 168h or 1h30m, or 0, not 'soon'");
+                .hasMessage("--expired-grace must be a duration such as 168h or 1h30m, or 0, not 'soon'");
         assertThatThrownBy(new Flags(state).with("listen.raft", "nowhere").settings()::requireSound)
                 .hasMessage("--listen-raft-api takes HOST:PORT, not 'nowhere'");
         assertThatThrownBy(
@@ -141,7 +141,7 @@ class SettingsTest {
                 .containsExactly("a.example", "203.0.113.7", "fd00::1");
         assertThatCode(settings()::requireSound).doesNotThrowAnyException();
         assertThatThrownBy(flags.with("listen.docker.names", "tcp://a").settings()::requireSound)
-                .hasMessage("--docker-names is a list of host names and IP addresses, not 'tcp://a'");
+                .hasMessage("--docker-names must be a list of host names and IP addresses, not 'tcp://a'");
     }
 
     @Test // rule 6.15.13
@@ -150,7 +150,7 @@ class SettingsTest {
         assertThat(flags.with("generic.resources", "gpu=2,nic=eth1,nic=eth2").settings().list(GENERIC_NODE_RESOURCES))
                 .hasSize(3);
         assertThatThrownBy(flags.with("generic.resources", "gpu").settings()::requireSound)
-                .hasMessage("--generic-node-resources is one number or several names for each kind, such as"
+                .hasMessage("--generic-node-resources must be one number or several names for each kind, such as"
                         + " gpu=2,nic=eth1,nic=eth2, not 'gpu'");
     }
 
@@ -180,6 +180,6 @@ class SettingsTest {
 
         file("\nplugins.signed = sometimes\n");
         assertThatThrownBy(settings()::requireSound).hasMessageEndingWith(
-                "conf/io.osmia.node.cfg: plugins.signed is true or false, not 'sometimes' (line 2)");
+                "conf/io.osmia.node.cfg: plugins.signed must be true or false, not 'sometimes' (line 2)");
     }
 }

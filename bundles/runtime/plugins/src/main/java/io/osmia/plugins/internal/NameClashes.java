@@ -48,7 +48,7 @@ public final class NameClashes {
                         Collectors.mapping(Clash::text, Collectors.joining(", and ", "The plugin ", "."))))
                 .entrySet().stream()
                 .map(plugin -> Problem.warning(PLUGIN_NAME_CLASH, "plugin", "", plugin.getKey(), plugin.getValue())
-                        .next("Build it with another name, or remove it.",
+                        .next("Build the plugin with another name, or remove it.",
                                 "osmia plugin remove --all " + plugin.getKey()))
                 .toList();
     }

@@ -74,7 +74,7 @@ public final class ComposeFiles {
         } else if (files.size() == 1) {
             ProjectFiles.override(input.files().getFirst(), input.source()).ifPresent(
                     override -> findings.unlikeCompose(files.getFirst(),
-                            override + ", which is read if -c is left out"));
+                            override + ", which is read if -c is omitted"));
         }
         Value merged = merged(files, folder).change("services", services -> findings.changeEach(
                 ofActiveProfiles(services, named),
@@ -107,7 +107,7 @@ public final class ComposeFiles {
                 .map(name -> name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", "").replaceFirst("^[_-]+", ""))
                 .filter(name -> !name.isEmpty()).findFirst()
                 .orElseThrow(() -> new StackException(
-                        "the folder " + folder + " gives no name for the stack; name it in the command"));
+                        "the folder " + folder + " cannot be used as the stack's name; name it in the command"));
     }
 
     private Value merged(List<Value> files, Path folder) {
@@ -188,7 +188,8 @@ public final class ComposeFiles {
             return source.forms().service(service);
         }
         if (depth == LONGEST_EXTENSION) {
-            throw base.problem("'extends' leads in a circle, or through more than " + LONGEST_EXTENSION + " services");
+            throw base
+                    .problem("'extends' forms a cycle, or leads through more than " + LONGEST_EXTENSION + " services");
         }
         Source other = source;
         if (base.isMap() && base.has("file")) {
@@ -221,7 +222,7 @@ public final class ComposeFiles {
                 kept.put(name, service.without("profiles"));
             } else if (!input.compose()) {
                 findings.warn(service.get("profiles"),
-                        "service " + name + " is left out: COMPOSE_PROFILES names none of its profiles");
+                        "service " + name + " is skipped: COMPOSE_PROFILES names none of its profiles");
             }
         });
         return services.with(kept);

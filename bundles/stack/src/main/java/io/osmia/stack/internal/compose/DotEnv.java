@@ -99,7 +99,7 @@ public final class DotEnv {
                 char c = line.charAt(i);
                 if (c == quote) {
                     if (!line.substring(i + 1).matches("(?s)\\s*(#.*)?")) {
-                        throw at.problem("there is more text behind the closing quote");
+                        throw at.problem("there is more text after the closing quote");
                     }
                     return text.toString();
                 }

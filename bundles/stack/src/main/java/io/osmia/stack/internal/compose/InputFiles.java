@@ -50,7 +50,7 @@ public final class InputFiles {
         lines.stream().filter(line -> line.text().contains("\u00a0") && !line.text().stripLeading().startsWith("#"))
                 .findFirst()
                 .ifPresent(line -> findings.warn(file + ", line " + line.number()
-                        + ": there is a no-break space, which does not separate words; replace it unless it is meant"));
+                        + ": there is a no-break space, which does not separate words; replace it unless it is intended"));
         return YamlReader.read(file,
                 lines.stream().map(TextFile.Line::text).collect(Collectors.joining("\n", "", lastLineEnd(content))));
     }

@@ -141,7 +141,7 @@ public final class LongForms {
             return mode;
         }
         if (!mode.text().matches("(0o)?[0-7]+")) {
-            throw mode.problem("'mode' is an octal number such as 0440, not '" + mode.text() + "'");
+            throw mode.problem("'mode' must be an octal number such as 0440, not '" + mode.text() + "'");
         }
         return new Value(mode.file(), mode.line(), mode.key(), mode.text().replaceFirst("^(0o?)?", "0"), Style.PLAIN);
     }

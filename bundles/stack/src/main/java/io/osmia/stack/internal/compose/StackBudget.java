@@ -33,7 +33,7 @@ final class StackBudget {
         includes++;
         included += document.size();
         if (includes > MOST_INCLUDES || included > MOST_INCLUDED) {
-            throw entry.problem("'include' leads in a circle, or to more than " + MOST_INCLUDES + " files or "
+            throw entry.problem("'include' forms a cycle, or leads to more than " + MOST_INCLUDES + " files or "
                     + (MOST_INCLUDED >> 20) + " MiB");
         }
         return document;

@@ -44,7 +44,7 @@ record DeployedValues(Value service, ServiceSpec deployed, List<String> environm
             refuseShorter(entry.named(key), entry.text(""), running);
             if (entry.style() == Value.Style.NUMERAL && running.equals(YamlNumbers.reprinted(entry.text()))) {
                 keep.accept(key, running);
-                findings.warn(entry, key + " keeps the value that it runs with, which is this text read as a number;"
+                findings.warn(entry, key + " keeps its current value, which is this text read as a number;"
                         + " put the text in quotes to use it as written");
             }
         });

@@ -57,7 +57,7 @@ public record NodeContents(OsmiaClient operator) {
             return NodeEngines.of(operator).ask(EngineCall.request("", "GET", path)).stream().filter(EngineReply::isOk)
                     .toList();
         } catch (IOException e) {
-            throw Status.UNAVAILABLE.withDescription("the nodes cannot be asked for " + path + ": " + e.getMessage())
+            throw Status.UNAVAILABLE.withDescription("cannot query the nodes for " + path + ": " + e.getMessage())
                     .asRuntimeException();
         }
     }

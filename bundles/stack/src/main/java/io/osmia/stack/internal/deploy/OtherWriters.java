@@ -104,8 +104,8 @@ final class OtherWriters {
             return start + NamedVolumes.text(overlap.names()) + "; " + VolumeWriters.CAUTION;
         }
         String result = ServiceSettings.COMPOSE.isSet(overlap.wanted())
-                ? ", so " + overlap.wanted().getAnnotations().getName() + " does not start beside it"
-                : ", which destroys a database";
+                ? ", so " + overlap.wanted().getAnnotations().getName() + " does not start next to it"
+                : ", which can corrupt a database";
         // A service outside the stack may be the original of which these files are a copy.
         String advice = stored.containsKey(other) ? "; remove it"
                 : "; for separate data, use another volume name or path; to take its data over, remove it";

@@ -68,7 +68,7 @@ public final class Submission {
         try {
             if (whole.getSerializedSize() > MOST_BYTES) {
                 throw Status.RESOURCE_EXHAUSTED
-                        .withDescription("the old and new specs of the changed services have more than 4 MB;"
+                        .withDescription("the old and new specs of the changed services exceed 4 MB;"
                                 + " change fewer at a time")
                         .asRuntimeException();
             }

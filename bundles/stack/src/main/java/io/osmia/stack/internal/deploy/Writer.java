@@ -176,7 +176,8 @@ public final class Writer {
     private TrialRequest withPresentVersion(TrialRequest request, StackChange change) {
         Service present = client.services().get(request.getUpdateService().getServiceId());
         if (!present.getSpec().equals(change.former())) {
-            throw Status.ABORTED.withDescription("service " + change.name() + " was changed by somebody else meanwhile")
+            throw Status.ABORTED
+                    .withDescription("service " + change.name() + " was changed by another client in the meantime")
                     .asRuntimeException();
         }
         TrialRequest.Builder again = request.toBuilder();

@@ -114,7 +114,7 @@ public record ClusterFacts(Map<String, Service> services, Map<String, String> pl
                             Status.Code.PERMISSION_DENIED)
                     .orElse(new NodePath(Map.of(), List.of()));
         } catch (IOException e) {
-            throw new StackException("the nodes cannot be asked for " + path + ": " + e.getMessage() + "; try again");
+            throw new StackException("cannot query the nodes for " + path + ": " + e.getMessage() + "; try again");
         }
     }
 }

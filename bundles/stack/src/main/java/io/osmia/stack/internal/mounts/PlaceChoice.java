@@ -119,18 +119,19 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
 
     private Place onlyHere(LocalFiles local) {
         if (local.canBeUploaded() && path.isSettings(local)) {
-            findings.warn(path.at(), path + " is on no node, so it does not show the files that tasks write below it;"
-                    + " if it has to, copy the project to a node and deploy from there");
+            findings.warn(path.at(),
+                    path + " does not exist on any node, so it does not show the files that tasks write below it;"
+                            + " if it has to, copy the project to a node and deploy from there");
             return new Place(Kind.UPLOADED);
         }
         if (local.isFile() ? !local.canBeUploaded() || path.isDeclaredWritable() : !local.isAllText()) {
-            throw path.at().problem(path + " is on no node, and cannot be uploaded: "
+            throw path.at().problem(path + " does not exist on any node, and cannot be uploaded: "
                     + (local.canBeUploaded() ? "it may hold data; add ':ro' if it does not"
                             : local.problem() + "; put it into the image")
                     + ", or copy the project to a node and deploy once from there");
         }
         findings.warn(path.at(),
-                path + " is on no node, so tasks cannot change its present files; if they have to, copy the project"
+                path + " does not exist on any node, so tasks cannot change its current files; if they have to, copy the project"
                         + " to a node and deploy from there");
         return new Place(local.isFile() ? Kind.UPLOADED : Kind.VOLUME_WITH_FILES);
     }
@@ -145,7 +146,7 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
         }
         if (path.isReadOnly() && !enclosesData) {
             findings.warn(path.at(),
-                    path + " has no files, so tasks see an empty folder; deploy again after you have added some");
+                    path + " is empty, so tasks see an empty folder; deploy again after you have added some");
             return new Place(Kind.UPLOADED);
         }
         return cluster.paths().apply(project.toString()).where(state -> state.equals(PathState.of(project))).stream()
@@ -158,7 +159,7 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
     private void warnOfEmptyStart(NodePath found) {
         if (!found.silent().isEmpty()) {
             findings.warn(path.at(),
-                    path + " is taken to be new; " + names(found.silent()) + " did not answer, and may have it");
+                    path + " is assumed to be new; " + names(found.silent()) + " did not answer, and may have it");
         }
         warnOfReplacedData();
     }
@@ -167,8 +168,8 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
         path.storedMounts()
                 .filter(mount -> !mount.getReadonly() && !mount.getSource().isEmpty()
                         && !mount.getSource().equals(path.source()))
-                .forEach(mount -> findings.warn(path.at(), path + " is new, and takes the place of " + mount.getSource()
-                        + ", whose data stay on their node"));
+                .forEach(mount -> findings.warn(path.at(), path + " is new, and replaces " + mount.getSource()
+                        + ", whose data stays on its node"));
     }
 
     private String names(List<Node> nodes) {

@@ -99,7 +99,7 @@ public final class ProjectMounts {
         Place place = known.or(() -> withinAnother(path, local)).orElseGet(() -> choose(path, local));
         if (place.kind() == Kind.VOLUME && local.state().hasContent()) {
             findings.warn(path.at(), "tasks do not see the files of " + path + " here, since it is a volume; after"
-                    + " 'osmia config rm " + stored.name(path, place) + "' they take its place");
+                    + " 'osmia config rm " + stored.name(path, place) + "' they replace the volume");
         }
         if (input.source() instanceof TreeFiles tree && path.isOfProject() && !place.isVolume() && !place.hasFiles()
                 && !tree.list(Path.of(path.source())).stream().allMatch(PathState::isPlaceholder)) {
@@ -132,8 +132,8 @@ public final class ProjectMounts {
             if (!holders.isEmpty() && !same) {
                 throw path.at()
                         .problem(path + " has files in " + path.source() + " on " + cluster.nodeName(holders.getFirst())
-                                + ", but the stack's data were in " + former + "; to use these files, run " + forget
-                                + " and deploy again; to keep the former data, rename " + path + " here");
+                                + ", but the stack's data was in " + former + "; to use these files, run " + forget
+                                + " and deploy again; to keep the previous data, rename " + path + " here");
             }
         }
         if (known.path().endsWith("/" + path.key()) && !path.source().equals(known.path())) {
@@ -190,7 +190,7 @@ public final class ProjectMounts {
                 .findFirst().map(outer -> {
                     if (outer.getValue().isVolume()) {
                         throw path.at().problem(path + " is within the mounted " + outer.getKey()
-                                + ", which is on no node; use absolute paths, or deploy first from a copy of the project on a node");
+                                + ", which does not exist on any node; use absolute paths, or deploy first from a copy of the project on a node");
                     }
                     return new Place(Kind.CREATED_FOLDER, outer.getValue().nodeId(),
                             outer.getValue().path() + path.key().substring(outer.getKey().length()));
@@ -232,7 +232,7 @@ public final class ProjectMounts {
     private Value onNode(Value service, MountedPath path, Place place) {
         if (!firstNode(service).text(place.nodeId()).equals(place.nodeId())) {
             findings.warn(path.at(), path + " was found on another node than other data of " + service.key()
-                    + "; its tasks need all on one");
+                    + "; its tasks need all data on one node");
         }
         Value result = service.byDefault(FIRST_NODE, place.nodeId());
         if (!path.isReadOnly() && (place.kind() != Kind.FILE || followsItsData(service))) {
@@ -309,7 +309,7 @@ public final class ProjectMounts {
             case VOLUME_WITH_FILES ->
                 "is uploaded: " + files + ", read-only; further files stay in " + volume;
             case FILE, FOLDER, CREATED_FOLDER -> node.isEmpty()
-                    ? "stays on the node of its task" + (created ? ", which creates it" : "")
+                    ? "is a bind mount on the node of its task" + (created ? ", which creates it" : "")
                     : "stays in " + place.path() + ", " + (!fresh ? "now" : created ? "new" : "found") + " on "
                             + node;
         };

@@ -40,7 +40,7 @@ record ExternalVolumes(Project project, Value definitions) {
             List<String> silent = replies.stream().filter(reply -> !reply.isOk()).map(EngineReply::nodeName).toList();
             throw definition.problem("no node has the external volume " + name
                     + (silent.isEmpty() ? "" : ", but " + String.join(", ", silent) + " did not answer")
-                    + "; let its machine join, or run 'docker volume create " + name + "' on a node");
+                    + "; join the machine that has it, or run 'docker volume create " + name + "' on a node");
         }
         return holders;
     }

@@ -63,11 +63,11 @@ final class ImageChoice {
             case "missing", "if_not_present", "build", "" -> Resolve.CHANGED;
             case String period when period.matches("daily|weekly|refresh|every_.+") -> {
                 project.findings().warn(key, "'pull_policy: " + period
-                        + "' counts as 'missing'; use 'osmia stack pull', or the label osmia.auto-update");
+                        + "' is treated as 'missing'; use 'osmia stack pull', or the label osmia.auto-update");
                 yield Resolve.CHANGED;
             }
             default -> throw key.problem(
-                    "'pull_policy' is one of always, missing, never, build, not '" + key.text() + "'");
+                    "'pull_policy' must be one of always, missing, never, build, not '" + key.text() + "'");
         };
     }
 
@@ -115,8 +115,8 @@ final class ImageChoice {
                     "no node has the image " + written + "; copy it with 'osmia image push', or give --pull missing");
         }
         if (project.running(service).isPresent()) {
-            project.findings().warn(service.get("image"), "neither a node nor the registry describes " + written
-                    + "; if it has a VOLUME, list that path under 'volumes', or its files stay behind");
+            project.findings().warn(service.get("image"), "neither a node nor the registry has metadata for " + written
+                    + "; if it has a VOLUME, list that path under 'volumes', or its files are lost when the task is replaced");
         }
     }
 

@@ -55,7 +55,7 @@ public record NodeFacts(List<Node> nodes, List<Task> tasks, Function<String, Lis
                     .emptyOn(() -> engines.ask(EngineCall.request("", "GET", path)), Status.Code.PERMISSION_DENIED)
                     .orElse(List.of());
         } catch (IOException e) {
-            throw new StackException("the nodes cannot be asked for " + path + ": " + e.getMessage() + "; try again");
+            throw new StackException("cannot query the nodes for " + path + ": " + e.getMessage() + "; try again");
         }
     }
 

@@ -243,7 +243,7 @@ final class ComposeServices {
         }
         if (!restart.text().matches("no|")) {
             throw restart.problem(
-                    "'restart' is one of no, always, unless-stopped, on-failure, not '" + restart.text() + "'");
+                    "'restart' must be one of no, always, unless-stopped, on-failure, not '" + restart.text() + "'");
         }
         findings.unlikeCompose(restart, "restart: no");
         return Optional.empty();

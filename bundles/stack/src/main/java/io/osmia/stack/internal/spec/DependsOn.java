@@ -45,7 +45,7 @@ record DependsOn(Namespace namespace, Value services, Findings findings) {
         String condition = dependency.get("condition").text(CONDITIONS.getFirst());
         if (!CONDITIONS.contains(condition)) {
             throw dependency.get("condition").problem(
-                    "'condition' is one of " + String.join(", ", CONDITIONS) + ", not '" + condition + "'");
+                    "'condition' must be one of " + String.join(", ", CONDITIONS) + ", not '" + condition + "'");
         }
         if (condition.equals(COMPLETED)
                 && !services.get(dependency.key()).get("deploy").get("mode").text("").endsWith("job")) {

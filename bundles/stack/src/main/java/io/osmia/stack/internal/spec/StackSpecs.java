@@ -65,7 +65,7 @@ public record StackSpecs(
                 .flatMap(section -> document.get(section).map().values().stream())
                 .filter(definition -> definition.get("external").isTrue())
                 .flatMap(definition -> definition.without("external").without("name").map().values().stream())
-                .forEach(entry -> findings.warn(entry, "'" + entry.key() + "' has no effect beside 'external'"));
+                .forEach(entry -> findings.warn(entry, "'" + entry.key() + "' has no effect together with 'external'"));
         return specs;
     }
 

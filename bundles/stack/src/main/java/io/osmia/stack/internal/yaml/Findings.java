@@ -89,7 +89,7 @@ public final class Findings {
     /** Gives one warning for each kind of notes. */
     public void summarize() {
         summarize(unset, "unset variables count as empty: ", "; write $$ for a dollar sign");
-        summarize(harmless, "without effect in a cluster: ", "");
+        summarize(harmless, "these keys have no effect in a cluster: ", "");
         summarize(unlikeCompose, "ignored, or not read as Compose reads it: ",
                 "; if this file is written for Compose, use --compose");
     }

@@ -187,7 +187,7 @@ public record Value(String file, int line, String key, @Nullable Object content,
             throw problem("'" + key + "' needs a value");
         }
         return expect(String.class,
-                isMap() ? "needs a text here; put a text that contains ': ' or begins with '{' in quotes"
+                isMap() ? "needs a string here; put a string that contains ': ' or begins with '{' in quotes"
                         : "needs a single value, not a list");
     }
 
@@ -211,7 +211,7 @@ public record Value(String file, int line, String key, @Nullable Object content,
         return switch (text("false").toLowerCase(Locale.ROOT)) {
             case "true", "yes", "y", "on" -> true;
             case "false", "no", "n", "off" -> false;
-            default -> throw problem("'" + key + "' is true or false, not '" + text() + "'");
+            default -> throw problem("'" + key + "' must be true or false, not '" + text() + "'");
         };
     }
 
@@ -223,7 +223,8 @@ public record Value(String file, int line, String key, @Nullable Object content,
         return YamlNumbers.integer(style == Style.PLAIN ? text() : text().replaceFirst("^0+(?=[0-9])", ""))
                 .filter(number -> number >= least && number <= most)
                 .orElseThrow(() -> problem(
-                        "'" + key + "' is a whole number from " + least + " to " + most + ", not '" + text() + "'"));
+                        "'" + key + "' must be a whole number from " + least + " to " + most + ", not '" + text()
+                                + "'"));
     }
 
     /** The constant whose name is this text, in lower case and with hyphens. */
@@ -236,7 +237,7 @@ public record Value(String file, int line, String key, @Nullable Object content,
         E found = text("").isEmpty() ? otherwise : constants.get(text().toLowerCase(Locale.ROOT));
         if (found == null) {
             throw problem(
-                    "'" + key + "' is one of " + String.join(", ", constants.keySet()) + ", not '" + text() + "'");
+                    "'" + key + "' must be one of " + String.join(", ", constants.keySet()) + ", not '" + text() + "'");
         }
         return found;
     }

@@ -13,9 +13,9 @@ final class YamlErrors {
     /** By a part of the parser's message. */
     private static final List<Map.Entry<String, String>> ADVICE = List.of(
             Map.entry("mapping values are not allowed",
-                    "check the indentation, and put a text that contains ': ' in quotes"),
-            Map.entry("scanning an alias", "put a text that begins with '*' in quotes"),
-            Map.entry("unknown escape", "put a text with backslashes in single quotes"),
+                    "check the indentation, and put a string that contains ': ' in quotes"),
+            Map.entry("scanning an alias", "put a string that begins with '*' in quotes"),
+            Map.entry("unknown escape", "put a string with backslashes in single quotes"),
             Map.entry("<block", "check the indentation"));
 
     private YamlErrors() {}

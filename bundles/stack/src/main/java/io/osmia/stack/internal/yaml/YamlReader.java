@@ -76,7 +76,7 @@ public final class YamlReader {
         if (event instanceof AliasEvent alias) {
             Anchored target = anchors.get(alias.getAlias().getValue());
             if (target == null) {
-                throw here.problem("this alias has no anchor before it; put a text that begins with '*' in quotes");
+                throw here.problem("this alias has no anchor before it; put a string that begins with '*' in quotes");
             }
             count(here, target.size(), depth + target.height());
             return new Value(file, target.value().line(), key, target.value().content(), target.value().style());
@@ -104,7 +104,7 @@ public final class YamlReader {
         }
         if (size > LARGEST) {
             throw at.problem(
-                    "with its aliases expanded, the file is larger than " + (LARGEST >> 20) + " MiB; divide the stack");
+                    "with its aliases expanded, the file is larger than " + (LARGEST >> 20) + " MiB; split the stack");
         }
     }
 
@@ -130,7 +130,7 @@ public final class YamlReader {
         for (Event event = events.next(); !(event instanceof CollectionEndEvent); event = events.next()) {
             Value key = node(event, "", depth + 1);
             if (!key.isText()) {
-                throw key.problem("a key has to be a text; put a value that begins with '{{' in quotes");
+                throw key.problem("a key must be a string; put a value that begins with '{{' in quotes");
             }
             Value value = node(events.next(), key.text(), depth + 1);
             if (key.text().equals(YamlTags.MERGE_KEY) && key.style() == Style.PLAIN) {

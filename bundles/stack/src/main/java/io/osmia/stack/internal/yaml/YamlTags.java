@@ -44,7 +44,7 @@ final class YamlTags {
             case "!!seq", "!!omap", "!!pairs" -> require(written.isList(), name, "a list", written);
             case "!!str", "!!null", "!!bool", "!!int", "!!float", "!!merge", "!!timestamp", "!!binary" ->
                 scalar(name, require(written.isText(), name, "a single value", written));
-            default -> throw written.problem("this tag is not known; put a text that begins with '!' in quotes");
+            default -> throw written.problem("this tag is not known; put a string that begins with '!' in quotes");
         };
     }
 

@@ -162,7 +162,7 @@ public final class CertificateLoader {
     private String wayOut(Identity identity, boolean ended) {
         if (ended) {
             Duration late = Duration.between(identity.chain().getFirst().getNotAfter().toInstant(), now);
-            return "; if this time is right, start this node and all managers with --expired-grace "
+            return "; if this machine's clock is correct, start this node and all managers with --expired-grace "
                     + late.plus(SPREAD_OF_ENDS).toHours() + "h until all nodes are READY. Keep the state directory";
         }
         String anew = "keep this state directory, and let the machine join with a new one";

@@ -99,7 +99,8 @@ public record NodeKey(PrivateKey key, Kek kek, LogKeyRing logKeys, @Nullable Sec
         try {
             return PrivateKeys.parse(KeyEncryption.decrypt(der, unlockKey));
         } catch (CaException e) {
-            throw new CaException(LOCKED + ", and the given one is another (" + e.getMessage() + ")" + REMEDY, e);
+            throw new CaException(LOCKED + ", and the given key is a different one (" + e.getMessage() + ")" + REMEDY,
+                    e);
         }
     }
 

@@ -111,7 +111,7 @@ public record Admission(StoreLimits limits) {
     private static void checkSum(StoreLimits limits, Sum before, Sum after, String with) {
         String bytes = limits.bytes() / MEBIBYTE + " MiB";
         if (exceeds(after.tasks, before.tasks, limits.tasks())) {
-            throw refusal(with + " there would be " + after.tasks + " tasks in all, the limit is " + limits.tasks()
+            throw refusal(with + " there would be " + after.tasks + " tasks in total, the limit is " + limits.tasks()
                     + "; ask for fewer replicas, remove a service" + LARGER_HEAP);
         }
         if (exceeds(after.repeated, before.repeated, limits.bytes())) {

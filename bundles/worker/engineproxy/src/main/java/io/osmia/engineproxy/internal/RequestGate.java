@@ -183,7 +183,7 @@ final class RequestGate {
     private void update() throws StatusException {
         if (RESERVED.stream().anyMatch(key -> GoJson.number(body, key) != 0)) {
             throw refusal(Status.UNIMPLEMENTED, "memory and CPUs are reserved on the node when a container is"
-                    + " made, and cannot be changed; make the container again with the new limits");
+                    + " created, and cannot be changed; create the container again with the new limits");
         }
         allow(HostAccessRequest.of(body));
     }

@@ -136,7 +136,7 @@ class EngineServingTest {
     void aLostConnectionEndsTheClientWithTheNodesName() {
         try (EngineCall call = attach()) {
             cluster.node.shutdownNow();
-            assertThatThrownBy(call::text).hasMessageContaining("node alpha went away");
+            assertThatThrownBy(call::text).hasMessageContaining("node alpha disconnected");
         }
     }
 
@@ -195,7 +195,7 @@ class EngineServingTest {
             call.answer();
             cluster.transfers.close();
             cluster.reconnect();
-            assertThatThrownBy(call::text).hasMessageContaining("node alpha went away");
+            assertThatThrownBy(call::text).hasMessageContaining("node alpha disconnected");
         }
     }
 
@@ -203,7 +203,7 @@ class EngineServingTest {
     void aNodeThatIsDownEndsItsClientsAndGetsNoMore() {
         try (EngineCall call = attach()) {
             cluster.changeNode(node -> node.getStatusBuilder().setState(NodeStatus.State.DOWN));
-            assertThatThrownBy(call::text).hasMessageContaining("node alpha went away");
+            assertThatThrownBy(call::text).hasMessageContaining("node alpha disconnected");
         }
         assertThatThrownBy(() -> cluster.ask(request("GET /info"))).hasMessageContaining("node alpha is down");
     }

@@ -31,9 +31,9 @@ final class Collisions {
         return facts.stream().flatMap(fact -> PortPublication.ports(fact.getService()).stream())
                 .filter(port -> listeners.contains(new ListeningPort(port.protocol(), port.published(), "")))
                 .map(port -> new Finding("ports",
-                        "the published port " + port.published() + "/" + port.protocol() + " stays with "
+                        "the published port " + port.published() + "/" + port.protocol() + " is held by "
                                 + (swarm ? "the swarm or " : "") + "another program that listens there",
-                        "stop what holds the port ('ss -tulpn' tells), or publish another one"));
+                        "stop what holds the port ('ss -tulpn' shows it), or publish another one"));
     }
 
     /** Encrypted networks have a port of their own. */

@@ -103,7 +103,7 @@ public final class Diagnosis {
         }
         if (!machine.in(Gateway.NAMESPACE).shows("ip", "link", "show").contains(KernelNames.TUNNEL)
                 && !ListeningPort.isFree("udp", tunnel)) {
-            findings.add(new Finding("encryption", "another program has UDP port " + tunnel,
+            findings.add(new Finding("encryption", "another program uses UDP port " + tunnel,
                     "set wireguard.port in io.osmia.network.cfg"));
         }
         if (KernelNames.exists(Gateway.NAMESPACE)) {
@@ -171,7 +171,7 @@ public final class Diagnosis {
             if (network != null && source != null && !peer.getDown() && !own.contains(peer.getMachine())) {
                 int port = network.getEncrypted() ? Tunnel.portOrDefault(peer.getTunnelPort()) : OverlaySwitches.PORT;
                 probes.putIfAbsent(new Finding("nodes",
-                        "node " + peer.getNodeId() + " at " + peer.getMachine() + " does not answer through UDP port "
+                        "node " + peer.getNodeId() + " at " + peer.getMachine() + " does not answer on UDP port "
                                 + port,
                         "run 'osmia node doctor' there, and open the port in firewalls between the two"),
                         new Probe(source, peer.getAddress()));

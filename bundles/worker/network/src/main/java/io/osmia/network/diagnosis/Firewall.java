@@ -37,14 +37,16 @@ record Firewall(NftRuleset ruleset, Map<String, String> iptables, List<String> n
                     .map(command -> "for node in " + String.join(" ", nodes) + "; do " + command + "; done");
         }
         return remedy.map(
-                text -> new Finding(SUBJECT, "no rule lets other nodes reach port " + port + "/" + protocol, text,
+                text -> new Finding(SUBJECT, "no firewall rule lets other nodes reach port " + port + "/" + protocol,
+                        text,
                         true));
     }
 
     /** Returns a finding if the firewall keeps IPv6 clients from reaching this port. */
     Optional<Finding> ipv6Input(String protocol, int port) {
         return command("ip6", protocol, port, "")
-                .map(text -> new Finding(SUBJECT, "no rule lets IPv6 clients reach port " + port + "/" + protocol,
+                .map(text -> new Finding(SUBJECT,
+                        "no firewall rule lets IPv6 clients reach port " + port + "/" + protocol,
                         text));
     }
 

@@ -198,7 +198,7 @@ final class KernelSync {
     /** Configures the WireGuard tunnel with the peers of all encrypted networks, which share it. */
     private void encrypt(NetworkPeer own) throws IOException, InterruptedException {
         if (own.getKey().isEmpty()) {
-            throw new IOException("this node cannot encrypt; 'osmia node doctor' on its machine tells why");
+            throw new IOException("this node cannot encrypt; 'osmia node doctor' on its machine shows why");
         }
         Map<String, NetworkPeer> peers = new TreeMap<>();
         state.joined().forEach(network -> network.encryptedPeers().forEach(peer -> peers.put(peer.getNodeId(), peer)));

@@ -26,7 +26,8 @@ public final class MachineRequirements {
         }
         for (Map.Entry<String, String> program : PACKAGES.entrySet()) {
             if (!machine.has(program.getKey())) {
-                return lack("networks", "there is no program " + program.getKey(), "apt install " + program.getValue());
+                return lack("networks", "cannot find the program " + program.getKey(),
+                        "apt install " + program.getValue());
             }
         }
         try {
@@ -41,7 +42,8 @@ public final class MachineRequirements {
     /** Why a machine with networks cannot encrypt them. */
     public static Optional<Finding> encryption(Machine machine) throws InterruptedException {
         if (!machine.has("wg")) {
-            return lack("encryption", "there is no program wg", "apt install --no-install-recommends wireguard-tools");
+            return lack("encryption", "cannot find the program wg",
+                    "apt install --no-install-recommends wireguard-tools");
         }
         if (!machine.succeeds("unshare", "--net", "ip", "link", "add", "wg0", "type", "wireguard")
                 && !machine.has("wireguard-go")) {

@@ -70,7 +70,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
         @AttributeDefinition(description = "UDP port for encrypted networks", min = "1", max = "65535")
         int wireguard_port() default Tunnel.DEFAULT_PORT;
 
-        @AttributeDefinition(description = "Seconds that a task waits before its stop signal until all nodes have withdrawn it", min = "0", max = "3600")
+        @AttributeDefinition(description = "Seconds that a task waits before its stop signal until all nodes have removed it from load balancing", min = "0", max = "3600")
         int drain_timeout() default 10;
     }
 
@@ -84,7 +84,7 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
     private final Thread recheck = Thread.ofVirtual().name("network-requirements").unstarted(this::recheck);
 
     // Once the thread recheck runs, only it writes these three.
-    private volatile NetworkLock claim = NetworkLock.refused("they have not started");
+    private volatile NetworkLock claim = NetworkLock.refused("the node's networks have not started");
     private volatile Map<String, String> encryption = Map.of();
     private boolean machineFits;
 
@@ -143,7 +143,8 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
                 }
             }
         } catch (IOException e) {
-            claim = NetworkLock.refused("they cannot start: " + e + "; correct that and restart the node");
+            claim = NetworkLock
+                    .refused("the node's networks cannot start: " + e + "; correct that and restart the node");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

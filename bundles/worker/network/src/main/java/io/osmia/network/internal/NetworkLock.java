@@ -45,7 +45,7 @@ final class NetworkLock implements AutoCloseable {
         String former = read(channel);
         String objection = "";
         if (!locked(channel)) {
-            objection = "the node with state directory " + former + " has the networks of this machine";
+            objection = "the node with state directory " + former + " already manages the networks of this machine";
         } else if (inUse && !former.isEmpty() && !former.equals(stateDir.toString()) && Files.exists(Path.of(former))) {
             objection = "tasks of the node with state directory " + former + " may use the networks of this machine;"
                     + " start it and let it leave its cluster, or delete the directory";

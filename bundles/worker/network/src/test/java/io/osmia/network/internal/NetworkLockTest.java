@@ -30,7 +30,8 @@ class NetworkLockTest {
         try (NetworkLock first = claim(one, false); NetworkLock second = claim(other, true)) {
             assertThat(first.objection()).isEmpty();
             assertThat(second.objection())
-                    .isEqualTo("the node with state directory " + one + " has the networks of this machine");
+                    .isEqualTo(
+                            "the node with state directory " + one + " already manages the networks of this machine");
         }
         try (NetworkLock second = claim(other, false); NetworkLock first = claim(one, false)) {
             assertThat(second.objection()).isEmpty();

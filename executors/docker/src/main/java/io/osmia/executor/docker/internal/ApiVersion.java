@@ -25,7 +25,7 @@ record ApiVersion(int minor) implements Comparable<ApiVersion> {
         ApiVersion oldest = engineOldest.isEmpty() ? newest : parse(engineOldest, host);
         if (newest.compareTo(OLDEST) < 0 || oldest.compareTo(NEWEST) > 0) {
             throw EngineException.unreachable(
-                    "the engine at " + host + " speaks API " + oldest + " to " + newest + ", this executor " + OLDEST
+                    "the engine at " + host + " supports API " + oldest + " to " + newest + ", this executor " + OLDEST
                             + " to " + NEWEST + "; install an engine or an executor of another version",
                     null);
         }

@@ -78,16 +78,16 @@ record ContainerRequest(String name, String image, ObjectNode body, ApiVersion n
         Workload workload = task.workload();
         if (!isName(task.name())) {
             throw refused(task,
-                    "its name '" + task.name() + "' is not valid for a container; letters, digits, '_', "
-                            + "'.' and '-' are");
+                    "its name '" + task.name() + "' is not valid for a container; use letters, digits, '_', "
+                            + "'.' and '-'");
         }
         if (!ID.matcher(task.id()).matches()) {
-            throw refused(task, "its id is not one");
+            throw refused(task, "its id is invalid");
         }
         if (!isImage(workload.image())) {
             throw refused(task, workload.image().isEmpty()
                     ? "no image"
-                    : "'" + workload.image() + "' is not a reference of an image");
+                    : "'" + workload.image() + "' is not a valid image reference");
         }
         for (String entry : workload.env()) {
             if (entry.indexOf('\0') >= 0 || entry.isEmpty() || entry.startsWith("=")) {

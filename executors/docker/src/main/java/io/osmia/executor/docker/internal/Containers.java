@@ -65,7 +65,7 @@ final class Containers {
      */
     Container settled(Container seen) throws EngineException, InterruptedException {
         if (seen.endMayBeUnseen()) {
-            return sawEnd(seen, engine.get("/info", "tell its time")) ? seen : seen.withUnseenEnd();
+            return sawEnd(seen, engine.get("/info", "report its time")) ? seen : seen.withUnseenEnd();
         }
         if (!seen.mayBeOutOfMemory() || seen.finishedAt().isBefore(Instant.now().minus(JUST_NOW))) {
             return seen;
@@ -86,7 +86,7 @@ final class Containers {
     private boolean sawEnd(Container ended, JsonNode info) throws EngineException, InterruptedException {
         String filters = Query.filters(Map.of("container", List.of(ended.id()), "event", List.of("die")));
         String path = pastEvents(info) + "&filters=" + filters;
-        return engine.get(path, "tell how " + ended.name() + " ended").isObject();
+        return engine.get(path, "report how " + ended.name() + " ended").isObject();
     }
 
     private static String pastEvents(JsonNode info) {
@@ -103,14 +103,14 @@ final class Containers {
     TaskExit exit(Container ended, boolean away) throws EngineException, InterruptedException {
         TaskExit exit = settled(ended).exit();
         boolean withEngine = exit.message().isEmpty() && (ended.exitCode() == 0 ? hasRestartedSince(ended, away)
-                : away && !hasLiveRestore(engine.get("/info", "tell its settings")));
+                : away && !hasLiveRestore(engine.get("/info", "report its settings")));
         return withEngine ? new TaskExit(exit.code(), TaskExit.ENGINE_STOPPED, exit.at(), true) : exit;
     }
 
     private boolean hasRestartedSince(Container ended, boolean away) throws EngineException, InterruptedException {
-        JsonNode info = engine.getOnNewConnection("/info", "tell its time");
+        JsonNode info = engine.getOnNewConnection("/info", "report its time");
         return !hasLiveRestore(info) && !sawEnd(ended, info)
-                && (away || engine.count(pastEvents(info), "tell its events") < KEPT_EVENTS);
+                && (away || engine.count(pastEvents(info), "report its events") < KEPT_EVENTS);
     }
 
     private static boolean hasLiveRestore(JsonNode info) {
@@ -214,7 +214,7 @@ final class Containers {
     /** Fetches the resource usage once; the engine may need two seconds for that. */
     JsonNode statistics(String name, Duration bound) throws EngineException, InterruptedException {
         return engine.get(
-                path(name, "/stats?stream=0&one-shot=1"), bound, "tell what container " + name + " uses");
+                path(name, "/stats?stream=0&one-shot=1"), bound, "report the resource usage of container " + name);
     }
 
     /** Removes the container and its anonymous volumes, even if it is running. */

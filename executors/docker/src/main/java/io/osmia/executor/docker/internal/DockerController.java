@@ -278,7 +278,7 @@ final class DockerController implements TaskController, NamespaceAtStart {
                     && container.health() != Health.HEALTHY
                     && (checked || container.health() == Health.STARTING)) {
                 throw ExecutorException.permanent("docker: task " + id + ": container " + name
-                        + " ended with code " + container.exitCode() + " before it was healthy");
+                        + " exited with code " + container.exitCode() + " before it was healthy");
             }
             if (container.health() != Health.STARTING || !container.running()) {
                 return;

@@ -57,7 +57,7 @@ final class DockerExec extends ExecSession {
         ContainerRequest.strings(body, "Cmd", request.command());
         ContainerRequest.strings(body, "Env", request.env());
         Duration bound = engine.settings().call();
-        String exec = engine.post("/containers/" + container.id() + "/exec", body, bound, "make a program ready")
+        String exec = engine.post("/containers/" + container.id() + "/exec", body, bound, "create an exec instance")
                 .body()
                 .path("Id")
                 .asText();
@@ -112,7 +112,7 @@ final class DockerExec extends ExecSession {
     }
 
     private JsonNode state() throws EngineException, InterruptedException {
-        return engine.get("/exec/" + exec + "/json", "tell about a program");
+        return engine.get("/exec/" + exec + "/json", "inspect an exec instance");
     }
 
     @Override

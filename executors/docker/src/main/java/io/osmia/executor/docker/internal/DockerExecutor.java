@@ -57,7 +57,7 @@ public final class DockerExecutor
     private static final Duration STATISTICS = Duration.ofSeconds(5);
 
     /** Settings, file {@code conf/io.osmia.executor.docker.cfg}. */
-    @ObjectClassDefinition(name = "Docker executor", description = "Containers of a Docker Engine as tasks")
+    @ObjectClassDefinition(name = "Docker executor", description = "Run tasks as Docker containers")
     @interface Config {
         @AttributeDefinition(description = "Whether this node runs containers of a Docker Engine")
         boolean enabled() default true;
@@ -71,19 +71,19 @@ public final class DockerExecutor
         @AttributeDefinition(description = "Seconds that the engine may take to answer", min = "1", max = "600")
         int call_timeout() default 10;
 
-        @AttributeDefinition(description = "Seconds that it may take to make, start or remove a container", min = "1", max = "3600")
+        @AttributeDefinition(description = "Seconds that the engine may take to create, start or remove a container", min = "1", max = "3600")
         int work_timeout() default 120;
 
-        @AttributeDefinition(description = "Seconds without progress after which a pull is given up", min = "1", max = "86400")
+        @AttributeDefinition(description = "Seconds without progress after which a pull is aborted", min = "1", max = "86400")
         int pull_timeout() default 300;
 
         @AttributeDefinition(description = "When images are pulled: always, missing or never")
         String pull() default "always";
 
-        @AttributeDefinition(description = "How many containers are made or started at once", min = "1", max = "1000")
+        @AttributeDefinition(description = "How many containers are created or started at once", min = "1", max = "1000")
         int parallel() default 16;
 
-        @AttributeDefinition(description = "Devices and privileges of this machine that containers may get, with commas between them")
+        @AttributeDefinition(description = "Devices and privileges of this machine that containers may use, separated by commas")
         String allow() default "";
     }
 
@@ -140,7 +140,8 @@ public final class DockerExecutor
     @Override
     public ExecutorDescription describe() {
         EngineWatch.State state = host.watch().state();
-        String off = "containers are off on this node; see 'enabled' in 'osmia plugin settings --node NODE docker'";
+        String off =
+                "containers are disabled on this node; see 'enabled' in 'osmia plugin settings --node NODE docker'";
         return new ExecutorDescription(
                 KIND,
                 version,
@@ -217,7 +218,7 @@ public final class DockerExecutor
             Container container = running(handle, name);
             return Statistics.usage(host.containers().statistics(name, STATISTICS), container.memoryLimit());
         } catch (EngineException e) {
-            throw e.ofTask(handle.taskId(), "tell what container " + name + " uses");
+            throw e.ofTask(handle.taskId(), "report the resource usage of container " + name);
         }
     }
 

@@ -80,7 +80,7 @@ final class DockerWatch extends EngineWatch {
         renew();
         try (Response events = openEvents()) {
             tracker.changedAll();
-            JsonNode info = engine.get("/info", "tell about itself");
+            JsonNode info = engine.get("/info", "report its system information");
             facts = EngineFacts.of(info);
             logBound = new LogBound(info.path("LoggingDriver").asText());
             hook = new NetworkHook(engine, info);

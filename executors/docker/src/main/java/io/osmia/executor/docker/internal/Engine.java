@@ -82,7 +82,7 @@ final class Engine implements AutoCloseable {
 
     /** Agrees on an API version with the engine. */
     ApiVersion negotiate() throws EngineException, InterruptedException {
-        JsonNode version = again(Request.Method.GET, "/version", null, settings.call(), "tell its version").body();
+        JsonNode version = again(Request.Method.GET, "/version", null, settings.call(), "report its version").body();
         ApiVersion agreed = ApiVersion.agree(
                 version.path("ApiVersion").asText(), version.path("MinAPIVersion").asText(), settings.host());
         podman = version.path("Components").findValuesAsText("Name").contains("Podman Engine");

@@ -57,7 +57,8 @@ final class Images {
             throws ExecutorException, InterruptedException {
         // For an image that a stack has built, the engine would ask whichever program has port 443 of this machine.
         if (image.matches("localhost/[a-z0-9-]+:[0-9a-f]{12}")) {
-            return Optional.of(new Pulls.Failure("localhost is no registry; copy it with 'osmia image push'", false));
+            return Optional
+                    .of(new Pulls.Failure("localhost is not a registry; copy it with 'osmia image push'", false));
         }
         return engine.settings().pull() == PullPolicy.NEVER ? Optional.empty()
                 : pulls.pull(image, registryAuth, () -> inspect(image).isPresent());

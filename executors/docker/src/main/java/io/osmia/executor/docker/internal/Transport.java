@@ -41,7 +41,7 @@ final class Transport {
             return "there is no such socket; start the engine, or set host in io.osmia.executor.docker.cfg";
         }
         if (lower.contains("connection refused")) {
-            return "nobody listens there; start the engine";
+            return "nothing listens there; start the engine";
         }
         @Nullable String plain = cause instanceof ClosedChannelException ? "the connection was closed" : null;
         return plain != null ? plain : text.isEmpty() ? cause.getClass().getSimpleName() : text;

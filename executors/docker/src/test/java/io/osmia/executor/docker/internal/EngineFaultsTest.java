@@ -248,7 +248,7 @@ class EngineFaultsTest {
         executor.detach();
         engine.close();
         executor = attach(engine.host());
-        Awaitility.await().until(() -> executor.describe().message().contains("nobody listens"));
+        Awaitility.await().until(() -> executor.describe().message().contains("nothing listens"));
     }
 
     @Test

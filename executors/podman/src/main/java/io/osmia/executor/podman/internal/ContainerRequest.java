@@ -37,10 +37,10 @@ final class ContainerRequest {
     static void check(ExecutorTask task) throws ExecutorException {
         Workload workload = task.workload();
         if (!TASK_ID.matcher(task.id()).matches()) {
-            throw Refusals.never("task id '" + task.id() + "' is not one");
+            throw Refusals.never("task id '" + task.id() + "' is invalid");
         }
         if (!ImageName.isValid(workload.image())) {
-            throw Refusals.never("image '" + workload.image() + "' is not a reference");
+            throw Refusals.never("image '" + workload.image() + "' is not a valid image reference");
         }
         if (!AUTH.matcher(workload.registryAuth()).matches()) {
             throw Refusals.never("the credentials of the registry are not base64");
@@ -56,7 +56,7 @@ final class ContainerRequest {
             ExecutorTask task, String specDigest, String image, HealthSettings health, String network)
             throws ExecutorException {
         if (!isName(task.name())) {
-            throw Refusals.never("container name '" + task.name() + "' is not one");
+            throw Refusals.never("container name '" + task.name() + "' is invalid");
         }
         Workload workload = task.workload();
         JsonObject request = new JsonObject();

@@ -20,7 +20,7 @@ final class DiscardedLimits {
         JsonObject machine = Json.object(api.info().get(), "host");
         if (Json.text(machine, "cgroupVersion").equals("v2")) {
             throw Refusals.never("this node cannot enforce the limits of task " + task.id()
-                    + ": the second version of cgroups has no memory swappiness");
+                    + ": cgroup v2 has no memory swappiness");
         }
     }
 

@@ -95,7 +95,7 @@ final class Images {
         // Permanent, unless the pull was given up because Podman was silent: that says nothing about the image.
         return find(image).orElseThrow(() -> new ExecutorException("podman: image " + image.full()
                 + " is not on this node"
-                + (image.canBePulled() ? " and cannot be pulled: " + why : ", and localhost is no registry"),
+                + (image.canBePulled() ? " and cannot be pulled: " + why : ", and localhost is not a registry"),
                 failure.filter(Pulls.Failure::temporary).isPresent()));
     }
 

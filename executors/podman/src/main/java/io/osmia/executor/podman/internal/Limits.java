@@ -99,7 +99,7 @@ final class Limits {
         for (Workload.Ulimit ulimit : workload.ulimits()) {
             String name = ulimit.name().toLowerCase(Locale.ROOT);
             if (!ULIMIT.matcher(name).matches()) {
-                throw Refusals.never("ulimit '" + ulimit.name() + "' is not one");
+                throw Refusals.never("ulimit '" + ulimit.name() + "' is invalid");
             }
             JsonObject limit = new JsonObject();
             limit.addProperty("type", name);

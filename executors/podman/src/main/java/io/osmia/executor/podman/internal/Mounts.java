@@ -113,7 +113,7 @@ final class Mounts {
     /** An anonymous volume is removed with its container. */
     private static JsonObject volume(Mount mount) throws ExecutorException {
         if (!mount.source().isEmpty() && !mount.source().matches(VOLUME_NAME)) {
-            throw Refusals.never("volume name '" + mount.source() + "' is not one");
+            throw Refusals.never("volume name '" + mount.source() + "' is invalid");
         }
         if (!mount.volume().subpath().isEmpty()) {
             throw Refusals.never("folder '" + mount.volume().subpath() + "' of volume '" + mount.source()

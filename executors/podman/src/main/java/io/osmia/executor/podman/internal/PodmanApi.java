@@ -252,12 +252,12 @@ final class PodmanApi implements AutoCloseable {
             return "not permitted to open " + socket + ": run the node as the user whom the socket belongs to";
         }
         if (message.contains("Connection refused")) {
-            return "nobody listens at " + socket + ": is podman.socket started?";
+            return "nothing listens at " + socket + ": is podman.socket started?";
         }
         if (e instanceof InterruptedIOException && !bound.isZero()) {
             return "Podman at " + socket + " does not answer within " + bound.toSeconds() + " s";
         }
-        return "Podman at " + socket + " went away during a call: " + message;
+        return "Podman at " + socket + " disconnected during a call: " + message;
     }
 
     private String noSocket() {

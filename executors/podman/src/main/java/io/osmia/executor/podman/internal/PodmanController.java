@@ -147,7 +147,7 @@ final class PodmanController implements TaskController {
                 ContainerState state = look().orElseThrow(this::missing);
                 if (state.ended() && !state.healthy() && !state.unhealthy() && state.exitCode() != 0) {
                     throw Refusals.never(
-                            "container " + name + " ended with code " + state.exitCode() + " before it was healthy");
+                            "container " + name + " exited with code " + state.exitCode() + " before it was healthy");
                 }
                 if (host.health().unhealthy(name, state)) {
                     stop(stopSignal(), task.workload().stopGracePeriod());

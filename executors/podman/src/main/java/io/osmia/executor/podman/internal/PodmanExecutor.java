@@ -57,7 +57,7 @@ public final class PodmanExecutor
     private static final ContainerHandles HANDLES = new ContainerHandles(KIND, ContainerRequest::isName);
 
     private static final String OFF =
-            "Podman is off on this node; see 'enabled' in 'osmia plugin settings --node NODE podman'";
+            "Podman is disabled on this node; see 'enabled' in 'osmia plugin settings --node NODE podman'";
 
     private static final Duration FIRST_WORD = Duration.ofMillis(900);
     private static final Duration STARTS_BOUND = Duration.ofMillis(300);
@@ -65,7 +65,7 @@ public final class PodmanExecutor
     private static final Set<String> NETWORKS = Set.of("", "bridge", "host", "none", "pasta", "slirp4netns");
 
     /** Settings, file {@code conf/io.osmia.executor.podman.cfg}. */
-    @ObjectClassDefinition(name = "Podman executor", description = "Containers of the Podman on this machine as tasks")
+    @ObjectClassDefinition(name = "Podman executor", description = "Run tasks as Podman containers")
     @interface Config {
         @AttributeDefinition(description = "Whether this node runs containers of Podman")
         boolean enabled() default true;
@@ -76,7 +76,7 @@ public final class PodmanExecutor
         @AttributeDefinition(description = "Network of containers: bridge, host, none, pasta or slirp4netns; empty for Podman's choice")
         String network() default "";
 
-        @AttributeDefinition(description = "Devices and privileges of this machine that containers may get, with commas between them")
+        @AttributeDefinition(description = "Devices and privileges of this machine that containers may use, separated by commas")
         String allow() default "";
     }
 

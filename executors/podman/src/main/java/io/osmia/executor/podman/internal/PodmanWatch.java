@@ -132,7 +132,7 @@ final class PodmanWatch extends EngineWatch {
         try (PodmanApi.Stream stream = api.stream(new Request.Builder().url(url.build()).build())) {
             Response response = stream.response();
             if (!response.isSuccessful()) {
-                LOG.warn("Podman at {} gives no events ({}); containers are looked at every second instead",
+                LOG.warn("Podman at {} gives no events ({}); containers are polled every second instead",
                         api.socket(), Answer.of(response.code(), response.body().string()).complaint());
                 while (state().available()) {
                     containerEvents.wakeAll();

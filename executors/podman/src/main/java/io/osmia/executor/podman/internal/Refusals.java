@@ -41,7 +41,7 @@ final class Refusals {
             return "neither the task nor its image names a command";
         }
         if (complaint.contains("exec:") && complaint.contains("permission denied")) {
-            return "its command may not be executed";
+            return "its command is not executable";
         }
         if (complaint.contains("statfs") || complaint.contains("error mounting") || complaint.contains("mountpoint")) {
             return "a source that it mounts is missing on this node";

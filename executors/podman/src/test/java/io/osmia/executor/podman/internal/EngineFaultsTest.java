@@ -102,7 +102,7 @@ class EngineFaultsTest {
     void aNodeThatWantsNoneSaysSo() throws Exception {
         PodmanExecutor executor = new PodmanExecutor(false, socket(), "", "1.0.0");
         open.add(executor::detach);
-        assertThat(executor.describe().message()).contains("off on this node");
+        assertThat(executor.describe().message()).contains("disabled on this node");
         assertThat(executor.describe().available()).isFalse();
     }
 
@@ -111,7 +111,7 @@ class EngineFaultsTest {
         try (ServerSocketChannel dead = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             dead.bind(UnixDomainSocketAddress.of(socket()));
         }
-        isAway(executor(), "nobody listens at " + socket());
+        isAway(executor(), "nothing listens at " + socket());
     }
 
     @Test
@@ -137,7 +137,7 @@ class EngineFaultsTest {
     @Test
     void oneThatSpeaksNonsenseIsAway() throws Exception {
         listen("what?\r\n\r\n");
-        isAway(executor(), "went away during a call");
+        isAway(executor(), "disconnected during a call");
     }
 
     @Test

@@ -32,7 +32,7 @@ final class Commands {
             }
         }
         throw ProcessSpec.refused("command '" + command + "' is not in PATH (" + path + ") of this node"
-                + (command.contains(" ") ? "; its arguments belong into --args, one for each" : ""));
+                + (command.contains(" ") ? "; its arguments belong in --args, one per flag" : ""));
     }
 
     private static void executable(Path file, String command) throws ExecutorException {
@@ -40,7 +40,7 @@ final class Commands {
             throw ProcessSpec.refused("command '" + command + "' does not exist on this node");
         }
         if (!Files.isExecutable(file)) {
-            throw ProcessSpec.refused("command '" + command + "' may not be executed on this node");
+            throw ProcessSpec.refused("command '" + command + "' is not executable on this node");
         }
     }
 }

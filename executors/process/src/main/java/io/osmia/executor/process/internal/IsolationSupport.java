@@ -53,7 +53,7 @@ final class IsolationSupport {
         }
         for (String program : List.of("runc", "conmon")) {
             if (Isolation.find(program).isEmpty()) {
-                return "there is no program " + program + " (Debian package " + program + ")";
+                return "cannot find the program " + program + " (Debian package " + program + ")";
             }
         }
         if (!cgroups.usable()) {

@@ -45,8 +45,10 @@ final class OutputLimit implements AutoCloseable {
     private void run() {
         String objection = SparseFiles.objection(files.root());
         if (!objection.isEmpty()) {
-            LOG.warn("the output of processes is not limited to {} bytes: the file system of {} cannot give back a part"
-                    + " of a file ({})", maxBytes, files.root(), objection);
+            LOG.warn(
+                    "the output of processes is not limited to {} bytes: the file system of {} cannot punch holes in files"
+                            + " ({})",
+                    maxBytes, files.root(), objection);
             return;
         }
         try {

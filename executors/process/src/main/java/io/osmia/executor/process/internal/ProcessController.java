@@ -185,7 +185,7 @@ final class ProcessController implements TaskController, ExitNotice {
                     return;
                 }
                 String code = exit.get().code().isPresent() ? " with code " + exit.get().code().getAsInt() : "";
-                throw ProcessSpec.refused("task " + id + ": it ended" + code + " before it was healthy");
+                throw ProcessSpec.refused("task " + id + ": it exited" + code + " before it was healthy");
             }
         }
     }

@@ -93,19 +93,19 @@ public final class ProcessExecutor
             .collect(Collectors.toUnmodifiableSet());
 
     /** Settings, file {@code conf/io.osmia.executor.process.cfg}. */
-    @ObjectClassDefinition(name = "Process executor", description = "Plain processes of this machine as tasks")
+    @ObjectClassDefinition(name = "Process executor", description = "Run tasks as plain processes of this machine")
     @interface Config {
         @AttributeDefinition(description = "Whether services may run programs of this machine")
         boolean enabled() default false;
 
-        @AttributeDefinition(description = "Users a service may ask for; * for all")
+        @AttributeDefinition(description = "Users that a service may run as; * for all")
         String[] users() default {};
 
         @AttributeDefinition(description = "How processes run: plain, isolated, or auto for isolated where that is possible", options = {
             @Option(value = "plain"), @Option(value = "isolated"), @Option(value = "auto")})
         String mode() default "plain";
 
-        @AttributeDefinition(description = "How much of a task's output is kept, in bytes of each file; 0 for all", min = "0")
+        @AttributeDefinition(description = "Maximum size of each log file of a task, in bytes; 0 for no limit", min = "0")
         long log_max_bytes() default 64 << 20;
 
         @AttributeDefinition(description = "Set by the node: what it did not understand in the file")
@@ -203,10 +203,10 @@ public final class ProcessExecutor
 
     private String trouble() {
         if (!settings.fault().isEmpty()) {
-            return "host processes are off on this node until its settings are corrected: " + settings.fault();
+            return "host processes are disabled on this node until its settings are corrected: " + settings.fault();
         }
         if (!settings.enabled()) {
-            return "host processes are off on this node; start it with --allow-host-processes";
+            return "host processes are disabled on this node; start it with --allow-host-processes";
         }
         String objection = host.support().objection();
         return settings.mode() == Settings.Mode.ISOLATED && !objection.isEmpty()
@@ -259,7 +259,7 @@ public final class ProcessExecutor
         }
         try {
             if (!host.files().present()) {
-                return new Recovery.Unknown(host.files().root() + " is not there; mount or restore it");
+                return new Recovery.Unknown(host.files().root() + " does not exist; mount or restore it");
             }
             var exit = host.exits().of(id);
             if (exit.isPresent()) {

@@ -52,7 +52,7 @@ record ProcessSpec(
 
     static ProcessSpec of(ExecutorTask task) throws ExecutorException {
         if (!ID.matcher(task.id()).matches()) {
-            throw refused("task id '" + task.id() + "' is not one");
+            throw refused("task id '" + task.id() + "' is invalid");
         }
         var workload = task.workload();
         if (!workload.image().isEmpty() && !IMAGE.matcher(workload.image()).matches()) {
@@ -103,7 +103,7 @@ record ProcessSpec(
     private static void check(List<Ulimit> ulimits) throws ExecutorException {
         for (Ulimit ulimit : ulimits) {
             if (!ULIMITS.contains(ulimit.name())) {
-                throw refused("resource limit '" + ulimit.name() + "' is unknown; there are "
+                throw refused("resource limit '" + ulimit.name() + "' is unknown; valid limits: "
                         + String.join(", ", ULIMITS.stream().sorted().toList()));
             }
             if (ulimit.hard() >= 0 && (ulimit.soft() < 0 || ulimit.soft() > ulimit.hard())) {

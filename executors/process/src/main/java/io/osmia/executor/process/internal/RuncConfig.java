@@ -136,7 +136,7 @@ final class RuncConfig {
         String upper = name.toUpperCase(Locale.ROOT);
         String full = upper.startsWith("CAP_") ? upper : "CAP_" + upper;
         if (!CAPABILITY.matcher(full).matches()) {
-            throw ProcessSpec.refused("capability '" + name + "' is not one");
+            throw ProcessSpec.refused("capability '" + name + "' is invalid");
         }
         return full;
     }
@@ -173,7 +173,7 @@ final class RuncConfig {
             return task.id().substring(0, Math.min(task.id().length(), LONGEST_HOSTNAME));
         }
         if (!HOSTNAME.matcher(name).matches()) {
-            throw ProcessSpec.refused("host name '" + name + "' is not one");
+            throw ProcessSpec.refused("host name '" + name + "' is invalid");
         }
         return name;
     }

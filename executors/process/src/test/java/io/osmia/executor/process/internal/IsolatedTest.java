@@ -262,7 +262,7 @@ class IsolatedTest {
                 .hasMessageContaining("needs a container engine");
         assertThatThrownBy(() -> executor.handle(
                 task.with(task.workload().toBuilder().hostname("a b").build()), ""))
-                .hasMessageContaining("host name 'a b' is not one");
+                .hasMessageContaining("host name 'a b' is invalid");
     }
 
     @Test

@@ -251,7 +251,7 @@ class ProcessExecutorTest {
     void refusesWhatItCannotRunAndSaysWhy() {
         assertRefused(task(), "osmia/host: no command");
         assertRefused(task("no-such-command"), "osmia/host: command 'no-such-command' is not in PATH");
-        assertRefused(task("/etc/passwd"), "osmia/host: command '/etc/passwd' may not be executed");
+        assertRefused(task("/etc/passwd"), "osmia/host: command '/etc/passwd' is not executable");
         assertRefused(task(List.of("true"), List.of("NOVALUE")), "environment entry 'NOVALUE' is not NAME=value");
         assertRefused(withStopSignal(task("true"), "SIGNOTHING"), "stop signal 'SIGNOTHING' is unknown");
         assertRefused(withUser(task("true"), "nobody"), "user 'nobody' is not allowed on this node");

@@ -59,10 +59,10 @@ public final class DiagnosisCommands {
                     .run(DOCTOR_LIMIT);
             Process.Utils.current().out().println(visible(result.output()));
             if (!result.succeeded()) {
-                throw new LineRefusal(ExitCode.REFUSED, "the doctor has found a problem");
+                throw new LineRefusal(ExitCode.REFUSED, "'node doctor' has found a problem");
             }
         } catch (IOException e) {
-            throw new LineRefusal(ExitCode.REFUSED, "the doctor cannot run: " + e.getMessage());
+            throw new LineRefusal(ExitCode.REFUSED, "'node doctor' cannot run: " + e.getMessage());
         }
     }
 

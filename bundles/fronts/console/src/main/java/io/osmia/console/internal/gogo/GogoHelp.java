@@ -21,7 +21,7 @@ final class GogoHelp {
             "start", "'plugin install JAR' installs and starts a plugin, 'service scale SERVICE=1' starts a service",
             "stop", "'plugin remove NAME' stops and removes a plugin, 'service scale SERVICE=0' stops a service",
             "uninstall", "'plugin remove NAME' stops and removes a plugin",
-            "update", "'plugin update JAR' replaces a plugin, 'plugin rollback NAME' takes that back",
+            "update", "'plugin update JAR' replaces a plugin, 'plugin rollback NAME' undoes that",
             "refresh", "'plugin update JAR' replaces a plugin, and needs no refresh",
             "resolve", "'plugin ls' says why a plugin is not active");
 

@@ -18,7 +18,8 @@ final class PastedCommand implements Function {
                 words.isEmpty() ? "help" : String.valueOf(words.getFirst()).replaceFirst("^--(help|version)$", "$1");
         if (name.startsWith("-")) {
             throw new LineRefusal(ExitCode.USAGE,
-                    "this shell always asks its own node; leave out '" + name + "', or write it after the command");
+                    "this shell always connects to its own node; leave out '" + name
+                            + "', or write it after the command");
         }
         if (!(session.get(RegisteredCommands.SCOPE + ":" + name) instanceof Function command)) {
             throw new LineRefusal(ExitCode.USAGE, RoleProcessor.console(session).unknown(name));

@@ -194,7 +194,7 @@ final class SshListener implements SessionListener, ChannelListener, AutoCloseab
             Optional<AuthorizedKeys.Key> key = AuthorizedKeys.read(authorized).find(shown);
             key.ifPresentOrElse(
                     known -> session.setAttribute(KEY, known),
-                    () -> LOG.info("ssh: {} from {} is not let in: no line of {} has the key {}", plain(user),
+                    () -> LOG.info("ssh: {} from {} is denied: no line of {} has the key {}", plain(user),
                             session.getClientAddress(), authorized, KeyUtils.getFingerPrint(shown)));
             if (key.isEmpty()) {
                 session.setAttribute(UNKNOWN_KEY, KeyUtils.getFingerPrint(shown));
@@ -214,7 +214,7 @@ final class SshListener implements SessionListener, ChannelListener, AutoCloseab
         if (event == SessionListener.Event.Authenticated) {
             AuthorizedKeys.Key key = key(session);
             reserve(session, MemoryShare.of(key.role()), WINDOW);
-            LOG.info("ssh: {} from {} is let in as {}, by the key {} ({})", plain(session.getUsername()),
+            LOG.info("ssh: {} from {} is logged in as {}, by the key {} ({})", plain(session.getUsername()),
                     session.getRemoteAddress(), key.role().word(), KeyUtils.getFingerPrint(key.key()), key.comment());
         }
     }

@@ -49,7 +49,7 @@ class NodeShellTest {
         assertThat(consoles.run(OPERATOR, "service ls | where name>=5 name<20 | get id").out()).isEqualTo("id3\n");
         assertThat(consoles.run(VIEWER, "service ls | where name>5 | get id").out()).isEqualTo("id4\n");
         assertThat(consoles.run(VIEWER, "service ls | where 'name>100'").code()).isEqualTo(1);
-        assertThat(consoles.run(VIEWER, "service ls | where 'replicas>many'").err()).contains("'many' is no number");
+        assertThat(consoles.run(VIEWER, "service ls | where 'replicas>many'").err()).contains("'many' is not a number");
     }
 
     @Test

@@ -66,7 +66,7 @@ class ScriptTest {
         Result result = script("echo a\necho \0\nservice rm db\n");
 
         assertThat(result.out()).isEqualTo("a\n");
-        assertThat(result.err()).startsWith("osmia: standard input, line 2: this has a NUL");
+        assertThat(result.err()).startsWith("osmia: standard input, line 2: the file contains a NUL");
         assertThat(result.code()).isEqualTo(2);
         assertThat(manager.services).hasSize(2);
     }

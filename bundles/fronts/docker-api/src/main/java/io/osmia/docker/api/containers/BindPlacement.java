@@ -63,7 +63,7 @@ final class BindPlacement {
         if (wanted.containsLabels(COMPOSE_LABEL) && PathState.isNameOfFile(path)
                 && found.silent().stream().allMatch(NodeEngines::isDown)) {
             throw new HttpException(400, "no running node has the mounted file " + path
-                    + "; copy it to one, or deploy with 'osmia stack up', which sends it along");
+                    + "; copy it to one, or deploy with 'osmia stack up', which uploads it");
         }
     }
 

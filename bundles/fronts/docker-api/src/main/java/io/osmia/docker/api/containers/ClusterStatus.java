@@ -99,7 +99,7 @@ public final class ClusterStatus {
             detail(out, "Reserved Memory",
                     load.getReservedMemoryBytes() / MEBIBYTE + " MiB / " + all.getMemoryBytes() / MEBIBYTE + " MiB");
         } else {
-            detail(out, "Containers", "unknown, the leader does not tell");
+            detail(out, "Containers", "unknown, the leader does not report it");
         }
         // As in constraints, a label of the engine comes before one of the node.
         Map<String, String> labels = new TreeMap<>(node.getSpec().getAnnotations().getLabelsMap());

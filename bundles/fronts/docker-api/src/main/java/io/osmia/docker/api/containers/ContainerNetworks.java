@@ -96,7 +96,7 @@ public final class ContainerNetworks {
     private static void refuseMacAddress(JsonElement settings) {
         if (!GoJson.text(settings, "MacAddress").isEmpty()) {
             throw new IllegalArgumentException(
-                    "in a network of the cluster the MAC address follows from the IP address; leave out --mac-address");
+                    "in a network of the cluster the MAC address is derived from the IP address; leave out --mac-address");
         }
     }
 
@@ -181,7 +181,7 @@ public final class ContainerNetworks {
         if (!ClusterContainers.isOwn(container)) {
             throw new HttpException(403, container.getServiceId().isEmpty()
                     ? "container " + name
-                            + " was made on its machine; run 'osmia network connect' or 'disconnect' there"
+                            + " was created directly on its node; run 'osmia network connect' or 'disconnect' there"
                     : "container " + name
                             + " belongs to a task; use 'docker service update --network-add' or '--network-rm'");
         }

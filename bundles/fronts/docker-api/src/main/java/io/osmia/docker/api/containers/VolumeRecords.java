@@ -68,7 +68,7 @@ record VolumeRecords(List<LocalData> all, List<OwnedVolume> owned, Listing listi
         for (LocalData copy : named(name)) {
             if (copy.getState() == State.UNRESOLVED && copy.getMissedByCount() > 0) {
                 return Optional
-                        .of("volume " + name + " has copies with different writes; see 'osmia volume local', and choose"
+                        .of("volume " + name + " has conflicting copies; see 'osmia volume local', and choose"
                                 + " one with 'osmia volume release " + copy.getMissedBy(0)
                                 + " NODE'; if that service is removed, deploy it again first");
             }

@@ -21,7 +21,7 @@ class VolumeRecordsTest {
     @Test
     void aPinnedContainerTakesEitherOfTwoCopiesWithAWarning() throws HttpException {
         for (String pin : List.of("constraint:node==a", "constraint:node.id==b", "affinity:container==other")) {
-            assertThat(unresolved.check("data", List.of(pin)).orElseThrow()).contains("different writes");
+            assertThat(unresolved.check("data", List.of(pin)).orElseThrow()).contains("conflicting copies");
         }
         assertThat(unresolved.nodes("data")).containsExactly("a", "b");
     }

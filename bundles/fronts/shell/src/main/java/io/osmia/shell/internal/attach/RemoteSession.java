@@ -143,7 +143,7 @@ final class RemoteSession {
 
         @Override
         public void onCompleted() {
-            onError(Status.INTERNAL.withDescription("the node did not say how it ended").asException());
+            onError(Status.INTERNAL.withDescription("the node did not report how it ended").asException());
         }
     }
 }

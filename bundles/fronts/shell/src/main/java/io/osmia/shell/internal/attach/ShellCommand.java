@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "shell", description = "Open a shell inside the node, or run a line or a script in it.", footer = {"",
     "As in: osmia shell 'service ls | where replicas=0/*'",
     "A script: osmia shell < FILE. It stops at a syntax error, with exit code 2.",
-    "Only through the node's socket: whoever may open it is an operator."})
+    "Works only through the node's local socket; anyone who can open it has the role operator."})
 public final class ShellCommand implements Callable<Integer> {
 
     @Parameters(arity = "0..*", paramLabel = "LINE", description = "The line to run; without it, an interactive shell. Quote a line that has flags.")

@@ -15,16 +15,16 @@ import picocli.CommandLine.Option;
 final class AuthorityFlags {
 
     @Option(names = {"--cert-expiry",
-        "--certexpiry"}, paramLabel = "TIME", description = "How long certificates of nodes last; at least 1h.")
+        "--certexpiry"}, paramLabel = "TIME", description = "Validity period of node certificates; at least 1h.")
     private @Nullable String certExpiry;
 
-    @Option(names = "--rotate-ca", description = "Replace the root certificate by a new one, or by that of --ca-cert; every node gets a new certificate.")
+    @Option(names = "--rotate-ca", description = "Rotate the root CA to a new certificate, or to that of --ca-cert; every node gets a new certificate.")
     private boolean rotate;
 
     @Option(names = "--ca-cert", paramLabel = "FILE", description = "With --rotate-ca: the root to rotate to (PEM).")
     private @Nullable Path cert;
 
-    @Option(names = "--ca-key", paramLabel = "FILE", description = "With --ca-cert: its key (PEM); without, an external CA must have it.")
+    @Option(names = "--ca-key", paramLabel = "FILE", description = "With --ca-cert: its key (PEM); without this flag, an external CA must have the key.")
     private @Nullable Path key;
 
     @Option(names = "--external-ca", paramLabel = "protocol=cfssl,url=URL", description = "External CA that signs instead of the managers; replaces all, 'none' removes all. Also cacert=FILE. Repeatable.")

@@ -8,22 +8,22 @@ import picocli.CommandLine.Option;
 /** The flags of {@code cluster update} for scheduled backups. */
 final class BackupFlags {
 
-    @Option(names = "--backup-schedule", paramLabel = "SCHEDULE", description = "When managers write a backup, in UTC; 'off' for never. Empty: @daily.")
+    @Option(names = "--backup-schedule", paramLabel = "SCHEDULE", description = "Cron schedule of the cluster's backups, in UTC; 'off' for never. Empty: @daily.")
     private @Nullable String schedule;
 
-    @Option(names = "--backup-keep", paramLabel = "N", description = "How many backups stay. Empty: 7.")
+    @Option(names = "--backup-keep", paramLabel = "N", description = "Number of backups to keep. Empty: 7.")
     private @Nullable String keep;
 
-    @Option(names = "--backup-age", paramLabel = "KEYS", description = "Public keys of age that can open the backups, with commas between them.")
+    @Option(names = "--backup-age", paramLabel = "KEYS", description = "age public keys to encrypt the backups to, separated by commas.")
     private @Nullable String age;
 
     @Option(names = "--backup-folder", paramLabel = "DIR", description = "Folder on the managers that gets a copy of each backup.")
     private @Nullable String folder;
 
-    @Option(names = "--backup-restic", paramLabel = "SECRET", description = "Secret with the environment variables of a restic repository that gets the backups.")
+    @Option(names = "--backup-restic", paramLabel = "SECRET", description = "Secret with the environment variables of a restic repository to which the backups are copied.")
     private @Nullable String restic;
 
-    @Option(names = "--backup-image", paramLabel = "IMAGE", description = "Image with the restic that saves and restores volumes. Empty: that of the machines.")
+    @Option(names = "--backup-image", paramLabel = "IMAGE", description = "restic image for backups and restores of volumes. Empty: use the restic installed on the nodes.")
     private @Nullable String image;
 
     void mergeInto(ClusterSpec.Builder spec) {

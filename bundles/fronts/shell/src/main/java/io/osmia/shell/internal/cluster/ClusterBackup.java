@@ -32,9 +32,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "backup", description = "Write the whole state of the cluster to a file, or handle the scheduled backups.", footer = {
+@Command(name = "backup", description = "Write the whole state of the cluster to a file, or manage the scheduled backups.", footer = {
     "",
-    "ls lists the backups that the managers keep, now makes them write one, and verify reads them, or the file BACKUP.",
+    "'ls' lists the backups on the managers, 'now' creates one, and 'verify' checks them, or the file BACKUP.",
     "Write a file with one of these names as ./NAME.",
     "The file has the cluster's root key and all secrets. It is encrypted to the keys of 'cluster update --backup-age' and to the unlock key."})
 final class ClusterBackup extends SessionCommand {
@@ -51,7 +51,7 @@ final class ClusterBackup extends SessionCommand {
     @Option(names = "--plain", description = "Do not encrypt the file.")
     private boolean plain;
 
-    @Option(names = "--identity", paramLabel = "FILE", description = "Key file of age that opens BACKUP. Default: OSMIA_UNLOCK_KEY.")
+    @Option(names = "--identity", paramLabel = "FILE", description = "age identity file that decrypts BACKUP. Default: OSMIA_UNLOCK_KEY.")
     private @Nullable Path identity;
 
     @Mixin
@@ -99,8 +99,9 @@ final class ClusterBackup extends SessionCommand {
                     .ifPresent(key -> keys.add(AgeKey.ofUnlockKey(UnlockKey.parse(key)).toRecipient()));
         }
         if (keys.isEmpty()) {
-            throw Failure.refused("a backup has all secrets, and the cluster has no key to encrypt it; give --age with"
-                    + " a public key of age-keygen, or --plain to write it in clear");
+            throw Failure
+                    .refused("a backup contains all secrets, and the cluster has no key to encrypt it; give --age with"
+                            + " a public key of age-keygen, or --plain to write it unencrypted");
         }
         return keys;
     }

@@ -37,9 +37,9 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "certificate", description = "Issue a certificate for a person or a program that uses the API, or list them.", footer = {
     "",
-    "A viewer reads everything but join tokens and keys; an operator also changes it.",
-    "A deployer reads and changes the stacks of its teams.",
-    "The private key is made here and is not sent. As in:",
+    "A viewer can read everything except join tokens and keys; an operator can also make changes.",
+    "A deployer can read and change the stacks of its teams.",
+    "The private key is generated locally and is never sent. As in:",
     "  osmia cluster certificate anna ./anna --role viewer --expires 720h",
     "  osmia cluster certificate --revoke anna",
     "Without a name it lists the certificates that were issued."})
@@ -62,7 +62,7 @@ final class ClusterCertificate extends SessionCommand {
     @Option(names = "--expires", paramLabel = "TIME", description = "Validity of the certificate. Default: 720h.")
     private String expires = "720h";
 
-    @Option(names = "--revoke", description = "Refuse all certificates with this name from now on.")
+    @Option(names = "--revoke", description = "Revoke all certificates with this name.")
     private boolean revoke;
 
     @Mixin
@@ -92,7 +92,7 @@ final class ClusterCertificate extends SessionCommand {
                 Words.print(session.err(), "", "osmia: no certificate of " + name
                         + " is on record; check the name in the list of 'osmia cluster certificate'");
             }
-            session.out().println("certificates of " + name + " are refused from now on");
+            session.out().println("certificates of " + name + " are revoked");
             return;
         }
         issue(given);

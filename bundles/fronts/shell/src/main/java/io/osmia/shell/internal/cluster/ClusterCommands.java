@@ -9,7 +9,7 @@ public final class ClusterCommands {
 
     public static final Entry GROUP = Entry.group(
             "cluster",
-            "Look at the cluster, change its settings and keys, back it up.",
+            "Inspect the cluster, change its settings and keys, and back it up.",
             List.of(
                     Entry.command("ls", ClusterLs::new).calling("Control/ListClusters"),
                     Entry.command("inspect", ClusterInspect::new).calling("Control/GetCluster"),

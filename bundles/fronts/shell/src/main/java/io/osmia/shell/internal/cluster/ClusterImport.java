@@ -43,7 +43,7 @@ final class ClusterImport extends SessionCommand {
     @Option(names = "--stopped", description = "Create the services without tasks; a later import without this flag starts them.")
     private boolean stopped;
 
-    @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "The key of a locked swarm; better in OSMIA_SWARM_UNLOCK_KEY.")
+    @Option(names = "--unlock-key", paramLabel = "KEY|@FILE", description = "The key of a locked swarm; safer to pass in OSMIA_SWARM_UNLOCK_KEY.")
     private @Nullable String unlockKey;
 
     @Mixin

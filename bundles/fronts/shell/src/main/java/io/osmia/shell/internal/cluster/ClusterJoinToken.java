@@ -13,9 +13,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "join-token", description = "Print the command that makes a worker or a manager of another machine.", footer = {
+@Command(name = "join-token", description = "Print the command that joins another machine as a worker or manager.", footer = {
     "", "Anyone with a token can join: keep the manager token as secret as a password.",
-    "Nodes that have joined do not need it any more; rotating it does not touch them."})
+    "Nodes that have joined do not need it any more; rotating it does not affect them."})
 final class ClusterJoinToken extends SessionCommand {
 
     /** The role of the joining node. */
@@ -27,10 +27,10 @@ final class ClusterJoinToken extends SessionCommand {
     @Parameters(paramLabel = "worker|manager", description = "Role of the new node.")
     private Role role = Role.WORKER;
 
-    @Option(names = "--rotate", description = "Make a new token; the former token becomes invalid.")
+    @Option(names = "--rotate", description = "Rotate the join token; the previous token becomes invalid.")
     private boolean rotate;
 
-    @Option(names = {"-q", "--quiet"}, description = "Only the token.")
+    @Option(names = {"-q", "--quiet"}, description = "Print only the token.")
     private boolean quiet;
 
     ClusterJoinToken(NodeConnection session) {

@@ -19,14 +19,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "leader", description = "Print the id of the manager that leads, or make another one lead.")
+@Command(name = "leader", description = "Print the ID of the leader, or transfer leadership to another manager.")
 final class ClusterLeader extends SessionCommand {
 
     private static final int ATTEMPTS = 3;
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration BOUND = Duration.ofSeconds(10);
 
-    @Parameters(paramLabel = "NODE", arity = "0..1", description = "The manager that is to lead: name, id or the start of an id.")
+    @Parameters(paramLabel = "NODE", arity = "0..1", description = "The new leader: name, ID or ID prefix.")
     private @Nullable String node;
 
     @Mixin
@@ -47,13 +47,13 @@ final class ClusterLeader extends SessionCommand {
         }
         if (!move && node == null) {
             session.out().println(leader().orElseThrow(
-                    () -> Failure.refused("no manager leads now; 'osmia cluster status' shows why")));
+                    () -> Failure.refused("the cluster has no leader; 'osmia cluster status' shows why")));
             return;
         }
         String wanted = node == null ? "" : wanted(node);
         Optional<String> former = leader();
         if (!wanted.isEmpty() && former.equals(Optional.of(wanted))) {
-            throw Failure.refused("node " + node + " leads already");
+            throw Failure.refused("node " + node + " is already the leader");
         }
         String leader = transferForGood(former, wanted);
         output.print(session, leader, leader, (node == null ? leader : node) + " leads");

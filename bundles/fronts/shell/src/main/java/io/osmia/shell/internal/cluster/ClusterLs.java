@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.ListClustersRequest;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-@Command(name = "ls", description = "List clusters; there is one.")
+@Command(name = "ls", description = "List clusters. There is always exactly one.")
 final class ClusterLs extends ListCommand<Cluster> {
 
     ClusterLs(NodeConnection session) {

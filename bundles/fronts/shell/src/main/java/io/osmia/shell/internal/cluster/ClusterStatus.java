@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 
 @Command(name = "status", description = "Show each manager's role, and the version and digest of its state.", footer = {
     "",
-    "Managers with the same version have the same digest, unless one of them is damaged."})
+    "Managers with the same version have the same digest, unless the state of one is corrupt."})
 final class ClusterStatus extends ListCommand<ManagerStatus> {
 
     private static final int SHOWN_OF_DIGEST = 8;
@@ -98,7 +98,7 @@ final class ClusterStatus extends ListCommand<ManagerStatus> {
 
     private static String trouble(ManagerStatus status) {
         return status.getTrouble().isEmpty() && status.getUnreachedCount() > 0
-                ? "it does not reach " + String.join(", ", status.getUnreachedList())
+                ? "it cannot reach " + String.join(", ", status.getUnreachedList())
                 : status.getTrouble();
     }
 

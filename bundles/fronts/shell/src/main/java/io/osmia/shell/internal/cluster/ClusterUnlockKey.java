@@ -10,10 +10,10 @@ import picocli.CommandLine.Option;
 @Command(name = "unlock-key", description = "Print the key that unlocks the managers of this cluster.")
 final class ClusterUnlockKey extends SessionCommand {
 
-    @Option(names = "--rotate", description = "Make a new key. A manager that is down needs the former one once more.")
+    @Option(names = "--rotate", description = "Rotate the unlock key. A manager that is down needs the previous key for its next start.")
     private boolean rotate;
 
-    @Option(names = {"-q", "--quiet"}, description = "Only the key.")
+    @Option(names = {"-q", "--quiet"}, description = "Print only the key.")
     private boolean quiet;
 
     ClusterUnlockKey(NodeConnection session) {
@@ -37,7 +37,7 @@ final class ClusterUnlockKey extends SessionCommand {
 
     private String key() {
         return Clusters.unlockKey(session)
-                .orElseThrow(() -> Failure.refused("the managers are not locked, so there is no unlock key; "
+                .orElseThrow(() -> Failure.refused("autolock is off, so there is no unlock key; "
                         + "'osmia cluster update --autolock=true' locks them"));
     }
 }

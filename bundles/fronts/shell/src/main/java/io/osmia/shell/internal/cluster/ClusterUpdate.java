@@ -25,23 +25,23 @@ final class ClusterUpdate extends SessionCommand {
     private String cluster = Clusters.NAME;
 
     @Option(names = {"--task-history",
-        "--taskhistory"}, paramLabel = "N", description = "How many ended tasks each slot keeps.")
+        "--taskhistory"}, paramLabel = "N", description = "Number of stopped tasks to keep in the history of each replica.")
     private @Nullable Long taskHistory;
 
     @Option(names = {"--heartbeat-period",
         "--heartbeatperiod"}, paramLabel = "TIME", description = "Time between two heartbeats of a node.")
     private @Nullable String heartbeatPeriod;
 
-    @Option(names = "--snapshot-interval", paramLabel = "N", description = "Log entries between two snapshots.")
+    @Option(names = "--snapshot-interval", paramLabel = "N", description = "Number of Raft log entries between two snapshots.")
     private @Nullable Long snapshotInterval;
 
     @Option(names = "--autolock", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether managers need the unlock key when they start.")
     private @Nullable Boolean autolock;
 
-    @Option(names = "--rotate-join-token", paramLabel = "worker|manager", description = "Make a new join token; see 'osmia cluster join-token'.")
+    @Option(names = "--rotate-join-token", paramLabel = "worker|manager", description = "Rotate a join token; see 'osmia cluster join-token'.")
     private @Nullable String rotateJoinToken;
 
-    @Option(names = "--rotate-unlock-key", description = "Make a new unlock key and print it.")
+    @Option(names = "--rotate-unlock-key", description = "Rotate the unlock key and print it.")
     private boolean rotateUnlockKey;
 
     @Option(names = "--publish-ipv6", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether published ports are open on the IPv6 addresses of the nodes too.")
@@ -50,7 +50,7 @@ final class ClusterUpdate extends SessionCommand {
     @Option(names = "--wireguard", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether all traffic of tasks between nodes goes through WireGuard, which also works across NAT. New clusters have it on.")
     private @Nullable Boolean wireguard;
 
-    @Option(names = "--default-addr-pool", paramLabel = "SUBNET", split = ",", description = "Range from which new networks get their subnets; replaces all. Repeatable. Empty: 10.0.0.0/8, then the other private ranges.")
+    @Option(names = "--default-addr-pool", paramLabel = "SUBNET", split = ",", description = "Address pool for the subnets of new networks; replaces all. Repeatable. Empty: 10.0.0.0/8, then the other private ranges.")
     private @Nullable List<String> pools;
 
     @Option(names = "--default-addr-pool-mask-length", paramLabel = "BITS", description = "Prefix length of those subnets. Empty: 24.")

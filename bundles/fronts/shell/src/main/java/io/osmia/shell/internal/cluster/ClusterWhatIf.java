@@ -23,30 +23,30 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "what-if", description = "Show which services would be short after failures and changes. Nothing is changed.", sortOptions = false, footer = {
-    "", "Exit code 7 if a service would be short.", "  osmia cluster what-if --down zone=a",
+@Command(name = "what-if", description = "Show which services would lack replicas after failures and changes. Nothing is changed.", sortOptions = false, footer = {
+    "", "Exit code 7 if a service would lack replicas.", "  osmia cluster what-if --down zone=a",
     "  osmia cluster what-if --scale web=20 --any-one-down"})
 final class ClusterWhatIf extends SessionCommand {
 
-    @Option(names = "--down", paramLabel = "NODE|LABEL=VALUE", description = "This node fails, or all nodes with this label. Repeatable.")
+    @Option(names = "--down", paramLabel = "NODE|LABEL=VALUE", description = "Simulate the failure of this node, or of all nodes with this label. Repeatable.")
     private List<String> down = new ArrayList<>();
 
-    @Option(names = "--drain", paramLabel = "NODE", description = "This node is drained. Repeatable.")
+    @Option(names = "--drain", paramLabel = "NODE", description = "Simulate a drain of this node. Repeatable.")
     private List<String> drain = new ArrayList<>();
 
-    @Option(names = "--scale", paramLabel = "SERVICE=REPLICAS", description = "This service is scaled. Repeatable.")
+    @Option(names = "--scale", paramLabel = "SERVICE=REPLICAS", description = "Simulate scaling this service. Repeatable.")
     private List<String> scale = new ArrayList<>();
 
-    @Option(names = "--add-nodes", paramLabel = "N", description = "So many empty workers join. Needs --like.")
+    @Option(names = "--add-nodes", paramLabel = "N", description = "Simulate adding this many empty workers. Needs --like.")
     private @Nullable Integer added;
 
     @Option(names = "--like", paramLabel = "NODE", description = "The added nodes have the resources, executors and labels of this node.")
     private @Nullable String like;
 
-    @Option(names = "--strategy", paramLabel = "STRATEGY", description = "This strategy places the new tasks of services that name none.")
+    @Option(names = "--strategy", paramLabel = "STRATEGY", description = "Use this strategy for the new tasks of services that do not set one.")
     private @Nullable String strategy;
 
-    @Option(names = "--any-one-down", description = "After the other changes, try the failure of each node alone.")
+    @Option(names = "--any-one-down", description = "After the other changes, simulate the failure of each node, one at a time.")
     private boolean anyOneDown;
 
     @Mixin

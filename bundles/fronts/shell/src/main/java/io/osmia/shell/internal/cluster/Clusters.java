@@ -63,6 +63,6 @@ public final class Clusters {
 
                 as 'osmia node --unlock-key @FILE' or in the variable OSMIA_UNLOCK_KEY.
                 Keep it somewhere else, such as in a password manager: without it, no manager
-                that was stopped starts again.""".formatted(key));
+                that was stopped can start again.""".formatted(key));
     }
 }

@@ -94,6 +94,6 @@ record ScheduledBackups(NodeConnection session) {
         String last = own.getBackupsCount() == 0 ? "none yet"
                 : "last " + Age.of(own.getBackupsList().getLast().getTime(), session.now());
         return Optional.of(last + (own.hasDue() ? "" : ", none scheduled")
-                + (own.getCopies() ? "" : "; no copy leaves the managers"));
+                + (own.getCopies() ? "" : "; no copy is stored outside of the managers"));
     }
 }

@@ -52,7 +52,7 @@ public final class StatusCommand extends SessionCommand {
     private static final int WARNING = 1;
     private static final int CRITICAL = 2;
 
-    @Option(names = "--check", description = "For monitors: print one line, and exit with 0 (fine), 1 (warning), 2 (critical) or 3 (unknown).")
+    @Option(names = "--check", description = "For monitoring systems: print one line, and exit with 0 (fine), 1 (warning), 2 (critical) or 3 (unknown).")
     private boolean check;
 
     private StatusCommand(NodeConnection session) {
@@ -99,7 +99,8 @@ public final class StatusCommand extends SessionCommand {
                 throw e;
             }
             print(known.stream().map(one -> ProblemLines.of(new ProblemGroup(one, List.of()), session.now())).toList());
-            throw Failure.unreachable("this manager shows nodes and services once it has a leader; try again");
+            throw Failure
+                    .unreachable("this manager cannot show nodes and services until a leader is elected; try again");
         }
     }
 
@@ -189,7 +190,7 @@ public final class StatusCommand extends SessionCommand {
         print(open(list).stream().map(group -> ProblemLines.of(group, session.now())).toList());
         long acknowledged = list.getProblemsList().stream().filter(Concern::hasAcknowledgement).count();
         if (list.getTotal() > list.getProblemsCount()) {
-            print("", list.getTotal() + " problems in all.");
+            print("", list.getTotal() + " problems in total.");
         } else if (acknowledged > 0) {
             print("", "Acknowledged: " + acknowledged + "; 'osmia problem ls' lists all problems.");
         }

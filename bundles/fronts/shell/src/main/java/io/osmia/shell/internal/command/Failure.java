@@ -72,10 +72,10 @@ public final class Failure extends RuntimeException {
                     text.contains("try again") || answered(reason)
                             ? text // the node answered, and said what to do
                             : "the connection to the node was lost: " + text
-                                    + "; see whether it still runs, then try again");
+                                    + "; check that it is still running, then try again");
             case DEADLINE_EXCEEDED -> new Failure(
                     ExitCode.UNREACHABLE,
-                    answered(reason) ? text : "the node does not answer in time; look at its log, then try again");
+                    answered(reason) ? text : "the node does not answer in time; check its log, then try again");
             default -> refused(text);
         };
     }
@@ -95,14 +95,14 @@ public final class Failure extends RuntimeException {
             // Only the store, whose refusals are UNKNOWN, knows that it has discarded a change.
             case LEADER_CHANGED, OUTCOME_UNKNOWN ->
                 reason.code() == RefusalCode.LEADER_CHANGED && status.getCode() == Status.Code.UNKNOWN
-                        ? "this was not carried out: the leader changed, or was too busy; try again"
-                        : "this may or may not have been carried out: the leader changed, or was too busy; check the result before you try again";
+                        ? "this was not applied: the leader changed, or was too busy; try again"
+                        : "this may or may not have been applied: the leader changed, or was too busy; check the result before you try again";
             case UNKNOWN_METHOD -> String.valueOf(MissingCall.explained(reason.on(status)).getDescription());
-            case WRONG_ROLE -> "this certificate does not allow that; the socket of a manager does, or a certificate"
+            case WRONG_ROLE -> "this certificate does not allow that; use the socket of a manager, or a certificate"
                     + " with another role ('osmia cluster certificate')";
             case CALLER_REMOVED -> "the certificate of " + reason.object()
-                    + " is not accepted any more: it was revoked, or the node removed";
-            case STALE_VERSION -> text + ": it was changed meanwhile; try again";
+                    + " is not accepted any more: it was revoked, or the node was removed";
+            case STALE_VERSION -> text + ": the object was changed in the meantime; try again";
             case NAME_TAKEN -> text + "; choose another name, or update the existing object";
             case INGRESS_EXISTS -> text + "; 'osmia network rm " + reason.object() + "' removes it";
             case NOT_ATTACHABLE -> text + "; containers can only join a network that was created with --attachable";
@@ -122,7 +122,7 @@ public final class Failure extends RuntimeException {
         return switch (RefusalReason.of(e).code()) {
             // With ALREADY_EXISTS, the text has the name.
             case NAME_TAKEN -> e.getStatus().getCode() == Status.Code.ALREADY_EXISTS ? of(e)
-                    : refused(kind + " " + name + " already exists; take another name");
+                    : refused(kind + " " + name + " already exists; choose another name");
             case INVALID_NAME -> refused(text + ": '" + name
                     + "' may only have letters, digits, - and _, and needs a letter or digit at both ends");
             default -> of(e);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 public final class FilterOptions {
 
     @Option(names = {"-f",
-        "--filter"}, paramLabel = "KEY=TEXT", description = "Only objects that match, such as name=web*. The same key twice: either text; different keys: all of them. Repeatable.")
+        "--filter"}, paramLabel = "KEY=TEXT", description = "Filter the output, such as name=web*. Filters with the same key are ORed, others are ANDed. Repeatable.")
     private List<String> given = new ArrayList<>();
 
     /** The objects that match the filters, in their given order. */
@@ -50,7 +50,7 @@ public final class FilterOptions {
         for (String key : wanted.keySet()) {
             if (!values.containsKey(key)) {
                 throw Failure.usage("there is no filter " + key + Nearest.question(key, values.keySet())
-                        + " (there are " + String.join(", ", values.keySet()) + ")");
+                        + " (valid filters: " + String.join(", ", values.keySet()) + ")");
             }
         }
         return wanted.entrySet().stream().allMatch(entry -> values.getOrDefault(entry.getKey(), List.of()).stream()

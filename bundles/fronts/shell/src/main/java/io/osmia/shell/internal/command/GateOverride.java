@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 /** {@code --allow-unavailable}, for the commands that stop tasks on purpose (rule 3.19.5). */
 public final class GateOverride {
 
-    @Option(names = "--allow-unavailable", description = "Stop tasks even if more replicas are then unready than their service allows.")
+    @Option(names = "--allow-unavailable", description = "Stop tasks even if that leaves more replicas unavailable than the service allows.")
     private boolean asked;
 
     public boolean isAsked() {

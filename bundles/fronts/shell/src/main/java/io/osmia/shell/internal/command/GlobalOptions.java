@@ -14,7 +14,7 @@ import picocli.CommandLine.ScopeType;
 
 /** The root command, with the flags that every command inherits. */
 @Command(name = "osmia", description = "Keeps services running on a set of machines.", synopsisSubcommandLabel = "COMMAND", footer = {
-    "", "A node is run by 'osmia node --state-dir DIR'; its flags: 'osmia node --help'.",
+    "", "Start a node with 'osmia node --state-dir DIR'; see 'osmia node --help'.",
     "New here? Try 'osmia quickstart'."})
 public final class GlobalOptions implements Runnable {
 
@@ -53,12 +53,12 @@ public final class GlobalOptions implements Runnable {
         this.noResolve |= noResolve;
     }
 
-    @Option(names = "--no-trunc", scope = ScopeType.INHERIT, order = 101, description = "Show ids, texts and all columns in full, also at a terminal.")
+    @Option(names = "--no-trunc", scope = ScopeType.INHERIT, order = 101, description = "Do not truncate IDs, texts or columns.")
     void setNoTrunc(boolean noTrunc) {
         this.noTrunc |= noTrunc;
     }
 
-    @Option(names = "--tls", scope = ScopeType.INHERIT, order = 102, description = "Speak TLS from the start. Without it, TLS is used where plaintext is not understood.")
+    @Option(names = "--tls", scope = ScopeType.INHERIT, order = 102, description = "Always use TLS. By default, TLS is used only if the server does not accept plaintext.")
     void setTls(boolean tls) {
         this.tls |= tls;
     }
@@ -71,7 +71,7 @@ public final class GlobalOptions implements Runnable {
     }
 
     /** Not inherited, because the command of a plugin may have a flag of this name. */
-    @Option(names = "--context", paramLabel = "NAME", order = 103, description = "A saved cluster; write it before the command. Default: OSMIA_CONTEXT, else that of 'osmia context use'.")
+    @Option(names = "--context", paramLabel = "NAME", order = 103, description = "The context (saved cluster) to use; put it before the command. Default: OSMIA_CONTEXT, else that of 'osmia context use'.")
     void setContext(@Nullable String context) {
         this.context = context;
     }
@@ -83,7 +83,7 @@ public final class GlobalOptions implements Runnable {
         }
     }
 
-    @Option(names = "--linearizable", scope = ScopeType.INHERIT, order = 105, description = "Make reads see every acknowledged write, also on a manager that is not the leader.")
+    @Option(names = "--linearizable", scope = ScopeType.INHERIT, order = 105, description = "Use linearizable reads: see every acknowledged write, even on a manager that is not the leader.")
     void setLinearizable(boolean linearizable) {
         this.linearizable |= linearizable;
     }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** The flags that change labels. */
 public final class LabelFlags {
 
-    @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Label; those given replace all. Repeatable.")
+    @Option(names = "--label", paramLabel = "KEY=VALUE", description = "Set a label; replaces all existing labels. Repeatable.")
     private @Nullable List<String> all;
 
     @Option(names = "--label-add", paramLabel = "KEY=VALUE", description = "Add or change a label. Repeatable.")

@@ -11,10 +11,10 @@ import picocli.CommandLine.Option;
 @Heading("Logging")
 public final class LogDriverFlags {
 
-    @Option(names = "--log-driver", paramLabel = "NAME", description = "Driver of the engine for the output of containers, such as syslog. An empty NAME: the default.")
+    @Option(names = "--log-driver", paramLabel = "NAME", description = "Logging driver for the containers, such as syslog. An empty NAME: the default.")
     private @Nullable String name;
 
-    @Option(names = "--log-opt", paramLabel = "KEY=VALUE", description = "Option of this driver. Repeatable; replaces all.")
+    @Option(names = "--log-opt", paramLabel = "KEY=VALUE", description = "Logging driver option. Repeatable; replaces all.")
     private @Nullable List<String> options;
 
     /**

@@ -15,7 +15,7 @@ public class OutputOptions {
         JSON
     }
 
-    @Option(names = "--format", paramLabel = "table|json", defaultValue = "table", description = "How to print: table (default) or json, with the field names of the protocol.")
+    @Option(names = "--format", paramLabel = "table|json", defaultValue = "table", description = "Output format: table (default) or json, with the field names of the protocol.")
     Format format = Format.TABLE;
 
     public boolean isJson() {

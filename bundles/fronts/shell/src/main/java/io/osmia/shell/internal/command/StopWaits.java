@@ -19,7 +19,7 @@ public record StopWaits(List<Node> nodes) {
         if (node.isPresent() && node.get().getStatus().getState() != NodeStatus.State.READY) {
             return "its node " + NodeName.of(node.get()) + ", which is " + node.get().getStatus().getState();
         }
-        return "its workload to exit; its stop_grace_period is "
+        return "its container or process to exit; its stop_grace_period is "
                 + GoDuration.format(Times.of(UpdateTimes.gracePeriod(task.getSpec())));
     }
 }

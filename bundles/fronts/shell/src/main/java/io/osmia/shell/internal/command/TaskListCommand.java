@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 /** Base of the commands that list tasks. */
 public abstract class TaskListCommand extends ListCommand<Task> {
 
-    @Option(names = {"-a", "--all"}, description = "Also tasks that are not meant to run any more.")
+    @Option(names = {"-a", "--all"}, description = "Include stopped and replaced tasks.")
     private boolean all;
 
     protected final TaskReader reader;

@@ -43,7 +43,7 @@ public record TaskRoles(Map<String, StagedUpdate> updates) {
     public String text(Service service) {
         return switch (update(service.getId()).getPhase()) {
             case CANARY, PREVIEW -> unpromoted(service);
-            case STANDBY -> "old set stands by";
+            case STANDBY -> "old set on standby";
             case NONE, CLEANUP, UNRECOGNIZED -> "";
         };
     }

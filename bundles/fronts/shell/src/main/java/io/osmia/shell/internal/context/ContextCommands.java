@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 public final class ContextCommands {
 
     public static final Entry GROUP =
-            Entry.group("context", "Save clusters under names, and choose the one that commands use.",
+            Entry.group("context", "Manage contexts: saved connections to clusters.",
                     List.of(Entry.command("ls", Ls::new), Entry.command("set", Save::new, "create", "update"),
                             Entry.command("use", Use::new),
                             Entry.command("rm", Rm::new)));
@@ -80,7 +80,7 @@ public final class ContextCommands {
         }
     }
 
-    @Command(name = "use", description = "Let commands use this context, unless a flag or a variable names another cluster.")
+    @Command(name = "use", description = "Set the current context. A flag or an environment variable can still select another cluster.")
     private static final class Use extends SessionCommand {
 
         @Parameters(paramLabel = "NAME", description = "A context, or 'default' for the node of this machine.")
@@ -97,11 +97,11 @@ public final class ContextCommands {
             Stream.of(GlobalOptions.HOST_VARIABLE, "SWARM_SOCKET", ContextFiles.VARIABLE)
                     .filter(variable -> !session.surroundings().environment().getOrDefault(variable, "").isEmpty())
                     .forEach(variable -> Warning.print(session,
-                            variable + " is set, and wins over this context; unset it"));
+                            variable + " is set, and overrides this context; unset it"));
         }
     }
 
-    @Command(name = "rm", description = "Forget a context. Its cluster is not changed.")
+    @Command(name = "rm", description = "Remove a context. Its cluster is not changed.")
     private static final class Rm extends SessionCommand {
 
         @Parameters(paramLabel = "NAME", description = "Name of the context.")

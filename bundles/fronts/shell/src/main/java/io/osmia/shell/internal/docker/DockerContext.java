@@ -42,7 +42,7 @@ final class DockerContext extends SessionCommand {
         if (error.isPresent()) {
             throw Failure.refused("docker context " + verb + " " + name + " has failed: " + error.get());
         }
-        session.out().println("The Docker context " + name + " leads to this cluster. To use it:");
+        session.out().println("The Docker context " + name + " points to this cluster. To use it:");
         session.out().println();
         Words.printCommand(session.out(), "docker context use " + QuotedWords.quote(name));
     }

@@ -16,7 +16,7 @@ final class DockerEnv extends SessionCommand {
     @Mixin
     private final DockerEndpoint endpoint = new DockerEndpoint();
 
-    @Option(names = {"-u", "--unset"}, description = "Remove the variables instead.")
+    @Option(names = {"-u", "--unset"}, description = "Print commands that unset the environment variables instead.")
     private boolean unset;
 
     DockerEnv(NodeConnection session) {

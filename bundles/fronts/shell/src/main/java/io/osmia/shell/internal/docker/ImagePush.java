@@ -100,7 +100,7 @@ final class ImagePush extends SessionCommand {
                         return saved.body();
                     }));
         } catch (IOException e) {
-            throw Failure.refused("the engine at " + socket + " cannot be asked: " + e.getMessage()
+            throw Failure.refused("the engine at " + socket + " cannot be reached: " + e.getMessage()
                     + "; start it, or name another one with --engine");
         }
     }

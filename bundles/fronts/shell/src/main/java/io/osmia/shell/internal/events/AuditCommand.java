@@ -34,7 +34,7 @@ public final class AuditCommand extends SessionCommand {
     @Option(names = "--object", paramLabel = "NAME|ID", description = "Only records about this object.")
     private String object = "";
 
-    @Option(names = "--changes", description = "Leave out the refusals.")
+    @Option(names = "--changes", description = "Do not show denied requests.")
     private boolean changes;
 
     @Option(names = "--tail", paramLabel = "N", description = "Number of latest records to show, at most 1000. Default: 100.")

@@ -34,9 +34,9 @@ final class EventSelection {
     private static final List<String> KEYS = List.of(TYPE, EVENT, NAME, ID, SERVICE, NODE);
 
     @Option(names = {"-f", "--filter"}, paramLabel = "KEY=VALUE", description = {
-        "Only some changes. Keys: type (service, task, node, network, secret, config, cluster, volume, extension, or the name of an extension for its resources),",
+        "Filter the events. Keys: type (service, task, node, network, secret, config, cluster, volume, extension, or the name of an extension for its resources),",
         "event (create, update, remove), name, id (or its beginning), service (with its tasks), node (with its tasks).",
-        "Of one key any value may match; of different keys all have to."})
+        "Filters with the same key are ORed, others are ANDed."})
     private List<String> filters = new ArrayList<>();
 
     /** The entries for the watch request; empty selects all changes. Services and nodes in filters have to exist. */
@@ -89,7 +89,7 @@ final class EventSelection {
     private static int action(String event) {
         Integer action = ACTIONS.get(event.toLowerCase(Locale.ROOT));
         if (action == null) {
-            throw Failure.usage("there is no event '" + event + "'; there are create, update and remove");
+            throw Failure.usage("there is no event '" + event + "'; valid events: create, update and remove");
         }
         return action;
     }

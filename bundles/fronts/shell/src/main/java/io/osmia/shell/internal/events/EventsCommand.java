@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 
 /** {@code osmia events} (rule 10.7). */
 @Command(name = "events", description = {
-    "Show changes of the cluster as they happen, one in each line: time, type, event, name, start of the id, and state.",
+    "Show changes of the cluster as they happen, one per line: time, type, event, name, short ID, and state.",
     "Ctrl-C ends it."})
 public final class EventsCommand extends SessionCommand {
 
@@ -54,7 +54,7 @@ public final class EventsCommand extends SessionCommand {
     @Option(names = "--since", paramLabel = "TIME|VERSION", description = "Begin with the changes since a time, such as 10m, or after a version, if the manager still has them.")
     private String since = "";
 
-    @Option(names = "--versions", description = "Begin each line with a version for --since. Of the changes of one commit, only the last has it.")
+    @Option(names = "--versions", description = "Begin each line with a version for --since. In a transaction with several changes, only the last line has one.")
     private boolean versions;
 
     @Mixin
@@ -116,7 +116,7 @@ public final class EventsCommand extends SessionCommand {
         }
         session.out().flush();
         if (!hasOlder) {
-            Warning.print(session, "older events may be missing: a manager lists the last 1,000 since its start");
+            Warning.print(session, "older events may be missing: a manager only keeps the last 1,000 since its start");
             session.err().flush();
         }
         return past.getVersion();

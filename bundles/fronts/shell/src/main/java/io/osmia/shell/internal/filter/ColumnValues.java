@@ -35,7 +35,7 @@ final class ColumnValues {
             return Optional.empty();
         }
         if (text.isEmpty() && NEVER_EMPTY.contains(title)) {
-            return Optional.of(title + " is never empty; is a variable unset?");
+            return Optional.of(title + " must not be empty; is a variable unset?");
         }
         if (text.matches("(?s)\\[.*|.*\\s.*") && NEVER_EMPTY.contains(title)) {
             return Optional.of("it is compared as one value; give a condition for each value of a list");

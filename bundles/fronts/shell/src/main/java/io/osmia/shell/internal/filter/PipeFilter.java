@@ -85,7 +85,7 @@ abstract class PipeFilter implements Callable<Integer> {
         return IntStream.range(0, header.size())
                 .filter(i -> plain(header.get(i)).equals(plain(name)))
                 .findFirst()
-                .orElseThrow(() -> Failure.usage("there is no column '" + name + "'; there are: "
+                .orElseThrow(() -> Failure.usage("there is no column '" + name + "'; valid columns: "
                         + String.join(", ", header)));
     }
 

@@ -58,7 +58,7 @@ final class Where extends PipeFilter {
     private static Predicate<List<String>> compare(int column, String sign, String text) {
         double limit = Sort.amount(text.strip());
         if (limit < 0) {
-            throw Failure.usage("'" + text + "' is no number or size, such as 3, 50% or 512MiB");
+            throw Failure.usage("'" + text + "' is not a number or size, such as 3, 50% or 512MiB");
         }
         return row -> {
             double amount = Sort.amount(row.get(column));

@@ -6,7 +6,7 @@ import io.osmia.wire.osmia.IssuerName;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rm", description = "Remove an entry. Its certificates last to the end of their hour.")
+@Command(name = "rm", description = "Remove an issuer. Certificates that were issued for it stay valid for up to an hour.")
 final class IssuerRm extends SessionCommand {
 
     @Parameters(paramLabel = "NAME", description = "Name of the entry.")

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "set", description = "Give a role to the tokens of an issuer that have certain claims.")
+@Command(name = "set", description = "Trust an OIDC issuer: grant a role to its tokens that have certain claims.")
 final class IssuerSet extends SessionCommand {
 
     @Parameters(index = "0", paramLabel = "NAME", description = "Name of this entry, which replaces one of the same name.")
@@ -38,7 +38,7 @@ final class IssuerSet extends SessionCommand {
     @Option(names = "--device", description = "Let people log in with a browser.")
     private boolean device;
 
-    @Option(names = "--client-secret", paramLabel = "TEXT", description = "For a device flow that demands one, as Google's. Anybody can read it.")
+    @Option(names = "--client-secret", paramLabel = "TEXT", description = "Client secret, if the device flow requires one, as Google's does. Anybody can read it.")
     private String clientSecret = "";
 
     IssuerSet(NodeConnection session) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "login", description = "Exchange a token of OpenID Connect for a certificate that lasts an hour.", footer = {
+@Command(name = "login", description = "Exchange an OpenID Connect token for a certificate that is valid for an hour.", footer = {
     "", "It writes the folder that --certificates names. As in:",
     "  osmia login --host m1:4242 --certificates ./me --ca ca.pem --token token.txt"})
 final class Login extends SessionCommand {
@@ -46,7 +46,7 @@ final class Login extends SessionCommand {
     @Option(names = "--issuer", paramLabel = "NAME", description = "Use only this entry of 'osmia issuer ls'.")
     private String issuer = "";
 
-    @Option(names = "--scope", paramLabel = "WORDS", description = "What a login in a browser asks for. Default: 'openid profile email'.")
+    @Option(names = "--scope", paramLabel = "WORDS", description = "OAuth scopes for a browser login. Default: 'openid profile email'.")
     private String scope = DeviceGrant.USUAL_SCOPE;
 
     Login(NodeConnection session) {

@@ -12,7 +12,7 @@ public final class LoginCommands {
     public static final Entry LOGIN = Entry.command("login", Login::new);
 
     public static final Entry ISSUERS = Entry.group("issuer",
-            "Trust the tokens of a CI system or an identity provider.", List.of(
+            "Manage trusted OIDC issuers, such as a CI system or an identity provider.", List.of(
                     Entry.command("set", IssuerSet::new).calling("Logins/SetIssuer"),
                     Entry.command("ls", IssuerLs::new).calling("Logins/ListIssuers"),
                     Entry.command("rm", IssuerRm::new).calling("Logins/RemoveIssuer")));

@@ -99,7 +99,7 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
             findings = DoctorFinding.parse(logins.to(machine).run("doctor", "--wireguard=" + plan.network().wireGuard(),
                     "--worker=" + !plan.isManager(machine)));
         } catch (JsonParseException e) {
-            Warning.print(cluster, machine.name() + ": its Osmia gives no report; run 'osmia node doctor' there");
+            Warning.print(cluster, machine.name() + ": Osmia returned no doctor report; run 'osmia node doctor' there");
             return;
         }
         List<DoctorFinding> closed =
@@ -109,7 +109,7 @@ record Addition(NodeConnection cluster, Machines logins, AdditionPlan plan) {
                         machine.name() + ": " + one.text() + "; to fix: " + one.remedy()));
         if (!closed.isEmpty()) {
             throw Failure.refused(
-                    "the firewall of " + machine.name() + " keeps the other nodes out, so no machine has joined. Run "
+                    "the firewall of " + machine.name() + " blocks the other nodes, so no machine has joined. Run "
                             + closed.stream().map(one -> "'" + one.remedy() + "'").collect(Collectors.joining(" and "))
                             + " there, and repeat the command");
         }

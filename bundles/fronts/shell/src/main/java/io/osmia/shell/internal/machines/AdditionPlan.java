@@ -82,7 +82,7 @@ record AdditionPlan(List<Machine> machines, boolean initializes, List<Node> memb
         machine.identity().filter(own -> members.stream().noneMatch(node -> node.getId().equals(own.nodeId())))
                 .ifPresent(own -> {
                     throw machine.refusal("has the state of node " + own.nodeId() + " of the cluster " + own.clusterId()
-                            + ", which is no member of this one. To use that cluster, run 'osmia context set NAME "
+                            + ", which is not a member of this one. To use that cluster, run 'osmia context set NAME "
                             + machine.login().url()
                             + "'. To delete the state, run 'osmia node leave --force' there");
                 });

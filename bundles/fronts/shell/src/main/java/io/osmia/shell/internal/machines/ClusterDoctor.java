@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
-@Command(name = "doctor", description = "Tell what this cluster lacks for production, and the command for each gap.", footer = {
+@Command(name = "doctor", description = "Check whether the cluster is ready for production, and print a command for each finding.", footer = {
     "",
-    "Exits with 1 when something is missing. It changes nothing, and raises no problem."})
+    "Exits with 1 when something is missing. It changes nothing, and adds nothing to 'osmia status'."})
 final class ClusterDoctor extends SessionCommand {
 
     private static final String MARGIN = " ".repeat(12);

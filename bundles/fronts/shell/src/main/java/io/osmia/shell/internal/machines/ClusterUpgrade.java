@@ -132,7 +132,8 @@ final class ClusterUpgrade extends SessionCommand {
             Machine machine = byNode.get(node.getId());
             if (machine == null) {
                 throw Failure.refused(
-                        "no login leads to node " + NodeName.of(node) + "; list all machines with 'osmia context set'");
+                        "there is no SSH login for node " + NodeName.of(node)
+                                + "; list all machines with 'osmia context set'");
             }
             Installation installation = Installation.forUpgrade(machine, packages);
             plan.put(node.getId(), installation);
@@ -157,7 +158,7 @@ final class ClusterUpgrade extends SessionCommand {
         String name = BackupFile.BEFORE_UPGRADE + NodeSoftware.version(AdditionPlan.leader(nodes)) + ".age";
         files.forEach((id, file) -> logins.to(Objects.requireNonNull(byNode.get(id))).run("keep-backup", file, name));
         Words.print(session.out(), "", "The managers keep the encrypted backup " + name
-                + " beside their scheduled ones. It is the only way to downgrade.");
+                + " in addition to their scheduled ones. It is the only way to downgrade.");
     }
 
     private void upgrade(ManagerCommands cluster, Machines logins, Map<String, Installation> left, UpgradeGuard guard) {
@@ -165,7 +166,7 @@ final class ClusterUpgrade extends SessionCommand {
             // The leader may have changed.
             String id = cluster.nodes().stream().sorted(Reboots.LEADER_LAST).map(Node::getId)
                     .filter(left::containsKey).findFirst()
-                    .orElseThrow(() -> Failure.refused("a node was removed meanwhile; repeat the command"));
+                    .orElseThrow(() -> Failure.refused("a node was removed in the meantime; repeat the command"));
             Installation next = Objects.requireNonNull(left.remove(id));
             if (!next.text().isEmpty()) {
                 logins.report(next.machine(), "installing " + next.text());
@@ -173,7 +174,7 @@ final class ClusterUpgrade extends SessionCommand {
             }
             logins.to(next.machine()).run("osmia", "node", "join", "--timeout", "10m");
             awaitHealth(cluster, guard, next.machine());
-            logins.report(next.machine(), next.file() != null ? "upgraded" : "had this build");
+            logins.report(next.machine(), next.file() != null ? "upgraded" : "already up to date");
         }
     }
 

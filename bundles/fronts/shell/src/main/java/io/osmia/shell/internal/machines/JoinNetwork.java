@@ -35,7 +35,7 @@ record JoinNetwork(String address, boolean wireGuard) {
 
     String text() {
         return "Nodes join at " + address + (wireGuard ? ", and use WireGuard" : ", and do not encrypt their networks")
-                + ". Firewalls between them have to pass TCP "
+                + ". Firewalls between them must allow TCP "
                 + PORT + " and " + (PORT + 1) + ", and UDP " + (wireGuard ? "51820." : "4789.");
     }
 }

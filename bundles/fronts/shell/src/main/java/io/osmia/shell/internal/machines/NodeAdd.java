@@ -19,15 +19,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "add", description = "Make nodes of machines, over SSH. Without a cluster, the first machine initializes one.", sortOptions = false, footer = {
-    "", "From three machines on, three are managers; before that, one. After a failure or Ctrl-C, repeat the command.",
+@Command(name = "add", description = "Install Osmia on machines over SSH, and join them to the cluster. Without a cluster, the first machine initializes one.", sortOptions = false, footer = {
+    "",
+    "With three or more machines, three become managers; otherwise one does. After a failure or Ctrl-C, repeat the command.",
     "As in: osmia node add --name prod root@n1 root@n2 root@n3"})
 final class NodeAdd extends SessionCommand {
 
-    @Parameters(paramLabel = "[USER@]MACHINE[:PORT]", arity = "1..*", description = "Logins as root, or with sudo and no password.")
+    @Parameters(paramLabel = "[USER@]MACHINE[:PORT]", arity = "1..*", description = "SSH logins, as root or as a user with passwordless sudo.")
     private List<String> logins = new ArrayList<>();
 
-    @Option(names = "--name", paramLabel = "CONTEXT", description = "The cluster; a new name initializes one. Default: the one that commands use, else the name of the first machine.")
+    @Option(names = "--name", paramLabel = "CONTEXT", description = "Name of the cluster; a new name initializes a new cluster. Default: the current context, else the name of the first machine.")
     private @Nullable String name;
 
     @Option(names = "--package", paramLabel = "FILE", description = "Osmia's Debian package, or its archive with Java. Repeatable. Default: those in this folder, else beside this installation.")
@@ -71,7 +72,7 @@ final class NodeAdd extends SessionCommand {
             boolean becomesCurrent = plan.initializes() && !hasCluster();
             new Addition(cluster, machines, plan).run(installations, becomesCurrent);
             cluster.context().ifPresent(context -> session.out().println(session.context().equals(cluster.context())
-                    ? "Commands use the context " + context + ". Next: osmia cluster doctor"
+                    ? "The current context is " + context + ". Next: osmia cluster doctor"
                     : "The context " + context + " is saved. Next: osmia context use " + context));
         }
     }

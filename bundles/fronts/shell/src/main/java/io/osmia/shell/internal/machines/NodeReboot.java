@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "reboot", description = "Drain, reboot and restore machines one at a time, the leader last.", sortOptions = false, footer = {
     "",
-    "The leader does the work, so the round goes on after Ctrl-C. Without arguments, this follows the present round."})
+    "The leader does the work, so the reboots continue after Ctrl-C. Without arguments, this shows the progress of the current rolling reboot."})
 final class NodeReboot extends SessionCommand {
 
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -37,13 +37,13 @@ final class NodeReboot extends SessionCommand {
     /** The manager that this command calls may be the one that reboots. */
     private static final Duration LONGEST_SILENCE = Duration.ofMinutes(20);
 
-    @Parameters(paramLabel = "NODE", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "NODE", description = "Names, IDs or ID prefixes.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--all", description = "All nodes.")
     private boolean all;
 
-    @Option(names = "--cancel", description = "Reboot no further machine, and end the problems of the last round.")
+    @Option(names = "--cancel", description = "Cancel the remaining reboots, and clear the problems of the last rolling reboot.")
     private boolean cancel;
 
     @Mixin
@@ -66,7 +66,7 @@ final class NodeReboot extends SessionCommand {
         if (begins) {
             begin();
         } else if (reboots().round().equals(RebootRound.getDefaultInstance())) {
-            throw Failure.refused("the cluster has had no round of reboots; name nodes, or give --all");
+            throw Failure.refused("the cluster has had no rolling reboot yet; name nodes, or give --all");
         } else if (cancel) {
             cancel();
             session.out().println(VisibleText.line(follow().getStatus()));
@@ -109,8 +109,8 @@ final class NodeReboot extends SessionCommand {
 
     private static void requireEnded(RebootRound last) {
         if (last.getStep() != Step.ENDED) {
-            throw Failure.refused("a round is under way (" + last.getStatus()
-                    + "); 'osmia node reboot' follows it, and --cancel ends it");
+            throw Failure.refused("a rolling reboot is in progress (" + last.getStatus()
+                    + "); 'osmia node reboot' shows its progress, and --cancel stops it");
         }
     }
 
@@ -126,7 +126,7 @@ final class NodeReboot extends SessionCommand {
 
     /** Returns why nodes cannot be drained. */
     private List<String> printPlan(List<Node> chosen) {
-        TextTable table = new TextTable("Node", "Down until it is back", "Down while they move");
+        TextTable table = new TextTable("Node", "Down during the reboot", "Down during the drain");
         List<String> vetoes = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         for (Node node : chosen) {
@@ -137,7 +137,7 @@ final class NodeReboot extends SessionCommand {
                     .ifPresent(why -> vetoes.add(NodeName.of(node) + " cannot be drained: " + why));
             if (override.isAsked()) {
                 reboots().staying(node, services).forEach(service -> warnings
-                        .add(service + " has too few ready tasks, or none, while " + NodeName.of(node) + " is away"));
+                        .add(service + " has too few ready tasks, or none, while " + NodeName.of(node) + " is down"));
             }
         }
         table.print(session.out());
@@ -182,7 +182,7 @@ final class NodeReboot extends SessionCommand {
             if (!round.hasStepBegan() && session.now().isAfter(begun.plus(LONGEST_START))) {
                 cancel();
                 throw Failure.refused(
-                        "the leader does not begin the round; see whether 'osmia plugin ls --all' has the plugin reboots");
+                        "the leader has not started the rolling reboot; check that 'osmia plugin ls --all' lists the plugin reboots");
             }
             if (!round.getStatus().equals(shown) && round.getStep() != Step.BALANCING) {
                 shown = round.getStatus();

@@ -103,7 +103,7 @@ final class ProductionChecks {
                 .flatMap(loss -> gapOf(
                         loss.getShortServicesList().stream().map(ServicePlan::getName)
                                 .filter(name -> !pinned.contains(name)),
-                        "short of tasks without " + loss.getNode(),
+                        "would lack replicas without " + loss.getNode(),
                         "osmia cluster what-if --down " + QuotedWords.quote(loss.getNode())));
     }
 
@@ -142,9 +142,9 @@ final class ProductionChecks {
         List<AlertStatus> alerts = session.alerts().listAlerts(ListAlertsRequest.getDefaultInstance()).getAlertsList();
         Predicate<AlertStatus> pings = status -> Times.of(status.getAlert().getPing()).isPositive();
         return Stream.concat(
-                gapIf(alerts.stream().allMatch(AlertStatus::getOnlyPings), "nobody is told of problems",
+                gapIf(alerts.stream().allMatch(AlertStatus::getOnlyPings), "no alert is set up for problems",
                         "osmia alert add phone URL --preset ntfy"),
-                gapIf(alerts.stream().noneMatch(pings), "nobody notices when the whole cluster is down",
+                gapIf(alerts.stream().noneMatch(pings), "no heartbeat alert detects an outage of the whole cluster",
                         "osmia alert add alive URL --preset ping"));
     }
 
@@ -153,7 +153,7 @@ final class ProductionChecks {
                 gapIf(label(BackupSettings.SCHEDULE).equals("off"), "the managers write no backups",
                         "osmia cluster update --backup-schedule @daily"),
                 gapIf(label(BackupSettings.RESTIC).isEmpty() && label(BackupSettings.FOLDER).isEmpty(),
-                        "no copy of the cluster's state leaves the managers",
+                        "no copy of the cluster's state is stored outside of the managers",
                         "osmia cluster update --backup-restic SECRET --backup-age KEY"));
     }
 
@@ -179,7 +179,7 @@ final class ProductionChecks {
         return Stream.concat(
                 nodesThat(node -> new Reboots(session.client()).boot(node).getRebootRequired(), "waiting for a reboot",
                         "osmia node reboot %s"),
-                gapIf(!hasWindow, "machines do not reboot for a new kernel",
+                gapIf(!hasWindow, "machines are not rebooted automatically after a kernel update",
                         "osmia plugin set reboots window='0 1 * * 0'"));
     }
 

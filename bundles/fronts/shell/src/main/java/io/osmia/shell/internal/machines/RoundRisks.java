@@ -16,7 +16,8 @@ final class RoundRisks {
     static void requireAllPresent(List<Node> nodes) {
         Reboots.absence(nodes).ifPresent(text -> {
             throw Failure
-                    .refused(text + ", so no further one may go; bring it back, or remove it with 'osmia node rm'");
+                    .refused(text
+                            + ", so no other node is rebooted or restarted; bring it back, or remove it with 'osmia node rm'");
         });
     }
 
@@ -27,7 +28,7 @@ final class RoundRisks {
         }
         if (cluster.getSpec().getEncryptionConfig().getAutoLockManagers()) {
             Warning.print(session,
-                    "the managers are locked: each starts again only with OSMIA_UNLOCK_KEY in its /run/osmia.env."
+                    "the managers are locked: each needs OSMIA_UNLOCK_KEY in its /run/osmia.env to start again."
                             + " Save the key from 'osmia cluster unlock-key' first");
         }
     }

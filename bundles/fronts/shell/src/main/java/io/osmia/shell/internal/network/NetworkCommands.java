@@ -8,7 +8,7 @@ public final class NetworkCommands {
 
     public static final Entry GROUP = Entry.group(
             "network",
-            "Create and look at the networks of services.",
+            "Manage networks.",
             List.of(
                     Entry.command("create", NetworkCreate::new).calling("Control/CreateNetwork"),
                     Entry.command("ls", NetworkLs::new).calling("Control/ListNetworks"),

@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "connect", description = "Put a container of this machine into a network, and print its address there.", sortOptions = false, footer = {
-    "", "The network must be made with --attachable. Look at a database with its client:",
+@Command(name = "connect", description = "Connect a container on this machine to a network, and print its address there.", sortOptions = false, footer = {
+    "", "The network must be created with --attachable. For example, to use a database's client:",
     "  docker run -dit --name client redis sh",
     "  osmia network connect back client",
     "  docker exec -it client redis-cli -h db"})
@@ -27,13 +27,13 @@ final class NetworkConnect extends SessionCommand {
     static final Duration POLL = Duration.ofMillis(100);
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    @Parameters(paramLabel = "NETWORK", description = "Name, id or start of an id.")
+    @Parameters(paramLabel = "NETWORK", description = "Name, ID or ID prefix.")
     private String network = "";
 
     @Parameters(paramLabel = "CONTAINER", description = "Name or id of a container that runs here in Docker or Podman.")
     private String container = "";
 
-    @Option(names = "--ip", paramLabel = "ADDRESS", description = "Default: a free address.")
+    @Option(names = "--ip", paramLabel = "ADDRESS", description = "IP address of the container. Default: a free address.")
     private String address = "";
 
     NetworkConnect(NodeConnection session) {

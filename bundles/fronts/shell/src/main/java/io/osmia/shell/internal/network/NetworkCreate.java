@@ -31,25 +31,25 @@ final class NetworkCreate extends SessionCommand {
     private String name = "";
 
     @Option(names = {"-d",
-        "--driver"}, paramLabel = "NAME", defaultValue = "overlay", description = "Default and only choice: overlay, which spans the nodes.")
+        "--driver"}, paramLabel = "NAME", defaultValue = "overlay", description = "Network driver. Only overlay is supported, which spans all nodes.")
     private String driver = "overlay";
 
-    @Option(names = "--subnet", paramLabel = "SUBNET", description = "Such as 10.9.0.0/24. Default: a free subnet.")
+    @Option(names = "--subnet", paramLabel = "SUBNET", description = "Subnet in CIDR format, such as 10.9.0.0/24. Default: a free subnet.")
     private String subnet = "";
 
-    @Option(names = "--gateway", paramLabel = "ADDRESS", description = "Default: the first address of the subnet.")
+    @Option(names = "--gateway", paramLabel = "ADDRESS", description = "Gateway of the subnet. Default: the first address of the subnet.")
     private String gateway = "";
 
-    @Option(names = "--ip-range", paramLabel = "SUBNET", description = "Part of the subnet from which addresses are given. Default: all of it.")
+    @Option(names = "--ip-range", paramLabel = "SUBNET", description = "Part of the subnet from which addresses are allocated. Default: all of it.")
     private String range = "";
 
-    @Option(names = "--internal", description = "No route out of the network.")
+    @Option(names = "--internal", description = "Restrict external access to the network.")
     private boolean internal;
 
     @Option(names = "--attachable", description = "Standalone containers can join ('osmia network connect').")
     private boolean attachable;
 
-    @Option(names = "--ingress", description = "Make it the network for published ports; a cluster has only one.")
+    @Option(names = "--ingress", description = "Create the ingress network, which routes published ports; a cluster has only one.")
     private boolean ingress;
 
     @Option(names = {"-o", "--opt"}, paramLabel = "KEY[=VALUE]", description = {

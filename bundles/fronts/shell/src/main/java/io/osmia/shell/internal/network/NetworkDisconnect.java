@@ -16,13 +16,13 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "disconnect", description = "Take a container of this machine out of a network. It runs on.")
+@Command(name = "disconnect", description = "Disconnect a container on this machine from a network. The container keeps running.")
 final class NetworkDisconnect extends SessionCommand {
 
-    @Parameters(paramLabel = "NETWORK", description = "Name, id or start of an id.")
+    @Parameters(paramLabel = "NETWORK", description = "Name, ID or ID prefix.")
     private String network = "";
 
-    @Parameters(paramLabel = "CONTAINER", description = "As it was given to 'osmia network connect'.")
+    @Parameters(paramLabel = "CONTAINER", description = "The container, as it was named in 'osmia network connect'.")
     private String container = "";
 
     NetworkDisconnect(NodeConnection session) {

@@ -22,10 +22,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "inspect", description = "Show all about networks, and the addresses of the services and tasks in them.")
+@Command(name = "inspect", description = "Show details of networks, and the addresses of the services and tasks in them.")
 final class NetworkInspect extends SessionCommand {
 
-    @Parameters(paramLabel = "NETWORK", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "NETWORK", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> networks = new ArrayList<>();
 
     @Mixin

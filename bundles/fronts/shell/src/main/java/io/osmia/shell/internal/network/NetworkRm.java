@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "rm", description = "Remove networks that no service uses.")
 final class NetworkRm extends SessionCommand {
 
-    @Parameters(paramLabel = "NETWORK", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "NETWORK", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> networks = new ArrayList<>();
 
     @Mixin

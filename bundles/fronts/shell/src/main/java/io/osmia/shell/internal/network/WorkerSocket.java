@@ -49,7 +49,7 @@ record WorkerSocket(Path path) {
             return answer;
         } catch (IOException e) {
             throw Failure.unreachable("the node of " + path + " does not answer: " + e.getMessage()
-                    + "; see whether it runs, and whether you may open the socket");
+                    + "; check that it is running, and that you may open the socket");
         }
     }
 }

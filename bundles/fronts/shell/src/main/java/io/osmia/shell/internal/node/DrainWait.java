@@ -36,7 +36,7 @@ final class DrainWait {
     @Option(names = "--wait", description = "Wait until the nodes have no tasks. Shows the tasks that are left, and why.")
     private boolean wait;
 
-    @Option(names = "--deadline", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "How long running jobs may finish, and --wait waits; the drain goes on afterwards. Default: 10m.")
+    @Option(names = "--deadline", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "How long running jobs may finish, and --wait waits; the drain continues afterwards. Default: 10m.")
     private @Nullable Duration deadline;
 
     boolean isAsked() {
@@ -75,8 +75,8 @@ final class DrainWait {
             }
             shown = left;
             if (Duration.between(start, clock.instant()).compareTo(hadJobs ? limit.plus(LAST_STOPS) : limit) >= 0) {
-                throw Failure.timedOut("the drain has not ended within " + GoDuration.format(Times.of(limit))
-                        + " and goes on: " + String.join("; ", left.stream().limit(3).toList()));
+                throw Failure.timedOut("the drain has not finished within " + GoDuration.format(Times.of(limit))
+                        + " and continues: " + String.join("; ", left.stream().limit(3).toList()));
             }
             session.surroundings().pause().accept(PERIOD);
         }
@@ -111,7 +111,7 @@ final class DrainWait {
             return "is stopping";
         }
         if (task.hasJobIteration()) {
-            return "is a job, and may finish until the deadline";
+            return "is a job, and may run until the drain's deadline";
         }
         Task next = all.stream()
                 .filter(other -> other.getServiceId().equals(task.getServiceId()) && other.getSlot() == task.getSlot())
@@ -122,17 +122,17 @@ final class DrainWait {
                         .thenComparing(DrainWait::created))
                 .orElse(null);
         if (next == null) {
-            return "waits for its turn";
+            return "waits until other tasks have moved";
         }
         if (next.getStatus().getErr().isEmpty()) {
-            return "runs until its replacement does";
+            return "keeps running until its replacement is running";
         }
         if (next.getStatus().getStateValue() <= TaskState.RUNNING_VALUE) {
-            return "stays to keep the minimum of running tasks; its replacement cannot start: "
+            return "keeps running to maintain the minimum of running tasks; its replacement cannot start: "
                     + next.getStatus().getErr();
         }
         // Without the id, the line stays the same for each attempt.
-        return "stays, because its replacement failed: "
+        return "keeps running, because its replacement failed: "
                 + next.getStatus().getErr().replace("task " + next.getId() + ": ", "")
                 + "; --allow-unavailable stops it anyway, and 'osmia node activate' cancels the drain";
     }

@@ -39,7 +39,7 @@ final class DrainWarnings {
             if (!services.isEmpty() && node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {
                 throw Failure.refused("node " + NodeName.of(node) + " has the data of " + String.join(", ", services)
                         + ", which would be down until the node is active again; nothing was drained. Add --move-volumes to"
-                        + " take the data along, or --allow-unavailable to stop "
+                        + " move the data too, or --allow-unavailable to stop "
                         + (services.size() == 1 ? "it" : "them"));
             }
         }
@@ -48,7 +48,7 @@ final class DrainWarnings {
     static void print(NodeConnection session, List<String> nodes) {
         for (ServicePlan service : plan(session, nodes)) {
             service.getWithoutDataList().forEach(text -> session.err().println(VisibleText.line("warning: " + text
-                    + "; a drain with --move-volumes takes data along")));
+                    + "; a drain with --move-volumes moves the data too")));
             if (!service.getConverges() && service.getPendingCount() > 0) {
                 session.err().println(VisibleText.line("warning: tasks of " + service.getName() + " cannot move: "
                         + service.getPending(0).getReason() + "; " + service.getRunningAfter() + " of "
@@ -60,7 +60,7 @@ final class DrainWarnings {
     private static String staying(ServicePlan service) {
         long pending = service.getPendingList().stream().mapToLong(PendingTasks::getCount).sum();
         return service.getRunningAfter() + pending > service.getWanted()
-                ? ", and the drain will not end, because it keeps the minimum of running tasks"
+                ? ", and the drain will not finish, because it keeps the minimum of running tasks"
                 : "";
     }
 

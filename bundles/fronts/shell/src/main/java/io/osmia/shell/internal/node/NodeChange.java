@@ -36,10 +36,10 @@ import picocli.CommandLine.Parameters;
 /** Changes the specification of nodes. */
 abstract class NodeChange extends SessionCommand {
 
-    @Command(name = "activate", description = "Let nodes take tasks again.")
+    @Command(name = "activate", description = "Make nodes active, so that they accept tasks again.")
     static final class Activate extends NodeChange {
         Activate(NodeConnection session) {
-            super(session, Activate::activate, "is already active", "takes tasks again");
+            super(session, Activate::activate, "is already active", "accepts tasks again");
         }
 
         private static void activate(NodeSpec.Builder spec) {
@@ -49,11 +49,11 @@ abstract class NodeChange extends SessionCommand {
         }
     }
 
-    @Command(name = "pause", description = "Give nodes no new tasks; their tasks keep running.")
+    @Command(name = "pause", description = "Stop scheduling new tasks on nodes; their tasks keep running.")
     static final class Pause extends NodeChange {
         Pause(NodeConnection session) {
             super(session, spec -> spec.setAvailability(Availability.PAUSE), "was already paused",
-                    "takes no new tasks; those it has run on");
+                    "accepts no new tasks; its current tasks keep running");
         }
     }
 
@@ -134,14 +134,14 @@ abstract class NodeChange extends SessionCommand {
         }
     }
 
-    @Command(name = "promote", description = "Make managers of nodes; their tasks run on.")
+    @Command(name = "promote", description = "Promote nodes to managers. Their tasks keep running.")
     static final class Promote extends NodeChange {
         Promote(NodeConnection session) {
             super(session, spec -> spec.setDesiredRole(NodeRole.MANAGER), "is already a manager", "becomes a manager");
         }
     }
 
-    @Command(name = "demote", description = "Make workers of nodes, and wait for that; their tasks run on.")
+    @Command(name = "demote", description = "Demote nodes to workers, and wait until that is done. Their tasks keep running.")
     static final class Demote extends NodeChange {
         Demote(NodeConnection session) {
             super(session, spec -> spec.setDesiredRole(NodeRole.WORKER), "is already a worker", "becomes a worker");
@@ -155,7 +155,7 @@ abstract class NodeChange extends SessionCommand {
         }
     }
 
-    @Parameters(paramLabel = "NODE", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "NODE", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> nodes = new ArrayList<>();
 
     @Mixin

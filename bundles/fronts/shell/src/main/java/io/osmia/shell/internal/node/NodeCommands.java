@@ -9,7 +9,7 @@ public final class NodeCommands {
 
     public static final Entry GROUP = Entry.group(
             "node",
-            "Look at nodes, change their role and availability, remove them.",
+            "List and inspect nodes, change their role and availability, and remove them.",
             List.of(
                     Entry.command("ls", NodeLs::new).calling("Control/ListNodes"),
                     Entry.command("inspect", NodeInspect::new).calling("Control/GetNode"),
@@ -28,7 +28,7 @@ public final class NodeCommands {
                     Entry.command("log-level", session -> new OfflineCommand.LogLevel()),
                     Entry.command("join", session -> new OfflineCommand.Join()),
                     Entry.command("leave", session -> new OfflineCommand.Leave())))
-            .withFooter("A node is run by 'osmia node --state-dir DIR'; its flags: 'osmia node --help'.");
+            .withFooter("Start a node with 'osmia node --state-dir DIR'; see 'osmia node --help'.");
 
     private NodeCommands() {}
 }

@@ -16,13 +16,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "inspect", description = "Show all about a node.")
+@Command(name = "inspect", description = "Show details of a node.")
 final class NodeInspect extends InspectCommand<Node> {
 
-    @Parameters(paramLabel = "NODE", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "NODE", description = "Name, ID or ID prefix.")
     private String node = "";
 
-    @Option(names = {"-a", "--all"}, description = "Also tasks that are not meant to run any more.")
+    @Option(names = {"-a", "--all"}, description = "Include stopped and replaced tasks.")
     private boolean all;
 
     NodeInspect(NodeConnection session) {

@@ -15,7 +15,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 @Command(name = "ls", description = "List nodes.", footer = {"",
-    "A star after the id or name marks the node that answers. The leader is called so at a terminal;",
+    "A star after the id or name marks the node that you are connected to. At a terminal, the leader is shown as such;",
     "elsewhere, a star after the reachability marks it."})
 final class NodeLs extends ListCommand<Node> {
 

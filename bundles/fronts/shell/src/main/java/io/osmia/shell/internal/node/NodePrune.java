@@ -17,11 +17,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "prune", description = "Remove the images that nodes have pulled and that nothing needs.", footer = {"",
-    "Volumes, and images that somebody else has pulled or built, always stay."})
+@Command(name = "prune", description = "Remove unused images that Osmia has pulled on the nodes.", footer = {"",
+    "Volumes, and images that Osmia has not pulled itself, are never removed."})
 final class NodePrune extends SessionCommand {
 
-    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, ids or starts of ids. Default: all that can.")
+    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, IDs or ID prefixes. Default: all nodes that support it.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(names = "--plan", description = "Only show what would be removed, and why the rest stays.")

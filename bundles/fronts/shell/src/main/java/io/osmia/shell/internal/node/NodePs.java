@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "ps", description = "List the tasks of nodes.")
 final class NodePs extends TaskListCommand {
 
-    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, ids or starts of ids. Default: the node that answers.")
+    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, IDs or ID prefixes. Default: the node that you are connected to.")
     private List<String> nodes = new ArrayList<>();
 
     NodePs(NodeConnection session) {

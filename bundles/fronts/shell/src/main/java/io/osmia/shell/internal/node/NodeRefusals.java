@@ -16,8 +16,9 @@ final class NodeRefusals {
             act.on(given);
         } catch (StatusRuntimeException e) {
             throw Failure.refused(e.getStatus().getDescription() + switch (RefusalReason.of(e).code()) {
-                case NO_MEMBER -> ": node " + given + " has not joined the managers yet. Try again later; if it is lost"
-                        + " for good, 'osmia node rm --force " + given + "' removes it";
+                case NO_MEMBER ->
+                    ": node " + given + " has not joined the managers yet. Try again later; if it is permanently lost"
+                            + ", 'osmia node rm --force " + given + "' removes it";
                 case LAST_MANAGER -> ": node " + given + "; promote another one first";
                 case NODE_NOT_DOWN -> "; run 'osmia node leave' on its machine, or add --force";
                 default -> throw e;

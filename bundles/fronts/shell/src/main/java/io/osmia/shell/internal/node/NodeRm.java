@@ -19,10 +19,11 @@ import picocli.CommandLine.Parameters;
 @Command(name = "rm", description = "Remove nodes permanently: their certificates are no longer accepted.")
 final class NodeRm extends SessionCommand {
 
-    @Parameters(paramLabel = "NODE", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "NODE", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> nodes = new ArrayList<>();
 
-    @Option(names = {"-f", "--force"}, description = "Also nodes that are not down. A manager must be demoted first.")
+    @Option(names = {"-f",
+        "--force"}, description = "Remove nodes even if they are not down. A manager must be demoted first.")
     private boolean force;
 
     @Mixin

@@ -22,7 +22,7 @@ public final class NodeRoles {
     /** Asks for the role, and waits for it. */
     public static void change(NodeConnection session, String node, NodeRole role) {
         NodeChange.apply(session, node, spec -> spec.setDesiredRole(role),
-                "Node " + node + " has got its role meanwhile");
+                "Node " + node + " got its role in the meantime");
         await(session, node, role);
     }
 
@@ -30,9 +30,10 @@ public final class NodeRoles {
         Instant end = session.now().plus(BOUND);
         while (!hasRole(session, node, role)) {
             if (!session.now().isBefore(end)) {
-                throw Failure.timedOut("node " + node + " is no " + role.name().toLowerCase(Locale.ROOT) + " after "
-                        + BOUND.toSeconds()
-                        + " s; the leader keeps trying, and 'osmia status' shows what it waits for");
+                throw Failure
+                        .timedOut("node " + node + " is still not a " + role.name().toLowerCase(Locale.ROOT) + " after "
+                                + BOUND.toSeconds()
+                                + " s; the leader keeps trying, and 'osmia status' shows what it waits for");
             }
             session.surroundings().pause().accept(POLL);
         }

@@ -59,7 +59,7 @@ final class NodeSummary {
         summary.line(
                 "Last heartbeat",
                 evidence.hasLastHeartbeat() ? Age.of(evidence.getLastHeartbeat(), now)
-                        : "none since this leader leads");
+                        : "none since the last leader election");
         summary.optional("Last error", VisibleText.message(evidence.getLastError()));
     }
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "top", description = "Show the CPU and memory that the tasks of nodes use. 100 %% is one core.")
 final class NodeTop extends SessionCommand {
 
-    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, ids or starts of ids. Default: all.")
+    @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, IDs or ID prefixes. Default: all.")
     private List<String> nodes = new ArrayList<>();
 
     @Mixin

@@ -30,10 +30,10 @@ final class NodeUpdate extends SessionCommand {
         DRAIN
     }
 
-    @Parameters(paramLabel = "NODE", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "NODE", description = "Name, ID or ID prefix.")
     private String node = "";
 
-    @Option(names = "--availability", paramLabel = "active|pause|drain", description = "Which tasks the node takes: all, no new ones, none.")
+    @Option(names = "--availability", paramLabel = "active|pause|drain", description = "Availability: active accepts tasks, pause accepts no new ones, drain moves all away.")
     private @Nullable Availability availability;
 
     @Option(names = "--role", paramLabel = "worker|manager", description = "Role of the node.")

@@ -10,10 +10,10 @@ import java.util.function.BiFunction;
 public final class PayloadCommands {
 
     public static final Entry SECRETS =
-            group("secret", "secrets", "without its payload, which is never shown", PayloadKind.SECRET,
+            group("secret", "secrets", "without its content, which is never shown", PayloadKind.SECRET,
                     SecretCreate::new);
     public static final Entry CONFIGS =
-            group("config", "configs", "and its payload", PayloadKind.CONFIG, PayloadCreate::new);
+            group("config", "configs", "and its content", PayloadKind.CONFIG, PayloadCreate::new);
 
     private PayloadCommands() {}
 
@@ -24,12 +24,12 @@ public final class PayloadCommands {
             PayloadKind kind,
             BiFunction<NodeConnection, PayloadKind, PayloadCreate> create) {
         String type = Character.toUpperCase(one.charAt(0)) + one.substring(1);
-        return Entry.group(one, "Keep " + many + " for services.", List.of(
+        return Entry.group(one, "Manage " + many + " for services.", List.of(
                 Entry.described("create", "Create a " + one + " and print its id.",
                         session -> create.apply(session, kind)).calling("Control/Create" + type),
                 Entry.described("ls", "List " + many + ", the newest first.",
                         session -> new PayloadLs(session, kind)).calling("Control/List" + type + "s"),
-                Entry.described("inspect", "Show all about a " + one + ", " + shown + ".",
+                Entry.described("inspect", "Show details of a " + one + ", " + shown + ".",
                         session -> new PayloadInspect(session, kind)).calling("Control/Get" + type),
                 Entry.described("update", "Change the labels of a " + one + " and print its id.",
                         session -> new PayloadUpdate(session, kind)).calling("Control/Update" + type),

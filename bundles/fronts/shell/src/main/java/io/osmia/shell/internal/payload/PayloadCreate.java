@@ -32,7 +32,7 @@ class PayloadCreate extends SessionCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "Name, at most 64 letters, digits and any of -_.")
     private String name = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE|-", description = "File with the payload; - or nothing: standard input.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "FILE|-", description = "File with the content. Default, or with -: standard input.")
     private @Nullable String file;
 
     @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "The same as the argument FILE.")
@@ -41,7 +41,7 @@ class PayloadCreate extends SessionCommand {
     @Option(names = {"-l", "--label"}, paramLabel = "KEY=VALUE", description = "Label. Repeatable.")
     private List<String> labels = new ArrayList<>();
 
-    @Option(names = "--template-driver", paramLabel = "TYPE", description = "Expand the payload for each task. The type of the template is golang.")
+    @Option(names = "--template-driver", paramLabel = "TYPE", description = "Template driver that expands the content for each task: golang.")
     private String templateDriver = "";
 
     private final PayloadKind kind;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "inspect")
 final class PayloadInspect extends InspectCommand<Message> {
 
-    @Parameters(paramLabel = "NAME", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "NAME", description = "Name, ID or ID prefix.")
     private String given = "";
 
     private final PayloadKind kind;
@@ -44,7 +44,7 @@ final class PayloadInspect extends InspectCommand<Message> {
         ByteString data = kind == PayloadKind.CONFIG ? spec.getData() : ByteString.EMPTY;
         if (kind == PayloadKind.CONFIG) {
             summary.line("Size", data.size() + " bytes")
-                    .optional("Data", isText(data) ? "" : "no text; --format json has it in base64");
+                    .optional("Data", isText(data) ? "" : "binary data; --format json has it in base64");
         }
         summary.print(session.out());
         if (!data.isEmpty() && isText(data)) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "rm")
 final class PayloadRm extends SessionCommand {
 
-    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> all = new ArrayList<>();
 
     private final PayloadKind kind;

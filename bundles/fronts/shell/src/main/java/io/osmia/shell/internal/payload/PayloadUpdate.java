@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "update")
 final class PayloadUpdate extends SessionCommand {
 
-    @Parameters(paramLabel = "NAME", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "NAME", description = "Name, ID or ID prefix.")
     private String given = "";
 
     @Mixin
@@ -47,6 +47,6 @@ final class PayloadUpdate extends SessionCommand {
             return found;
         });
         output.print(session, updated.getId(), updated.getId(),
-                updated.getSpec().getAnnotations().getName() + " has other labels now");
+                updated.getSpec().getAnnotations().getName() + " has updated labels");
     }
 }

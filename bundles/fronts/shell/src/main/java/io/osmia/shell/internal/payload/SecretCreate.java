@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 final class SecretCreate extends PayloadCreate {
 
     @Option(names = {"-d",
-        "--driver"}, paramLabel = "PLUGIN", description = "Plugin on the managers that provides the payload, instead of a file.")
+        "--driver"}, paramLabel = "PLUGIN", description = "Plugin on the managers that provides the value, instead of a file.")
     private String driver = "";
 
     @Option(names = {"-o", "--opt"}, paramLabel = "KEY=VALUE", description = "Option for the driver. Repeatable.")

@@ -16,10 +16,10 @@ import picocli.CommandLine.Option;
 /** {@code --plan}. */
 public final class PlanOptions {
 
-    @Option(names = "--plan", description = "Change nothing, and show what would happen; --format json prints each step. Exit code 0: no change, 6: a change, 7: it would not converge.")
+    @Option(names = "--plan", description = "Dry run: show what would happen; --format json prints each step. Exit code 0: no change, 6: a change, 7: it would not converge.")
     private boolean plan;
 
-    @Option(names = "--show-values", description = "Let the plan show the values of environment variables, command lines and options of drivers. They may have passwords.")
+    @Option(names = "--show-values", description = "In the plan, show the values of environment variables, command lines and options of drivers. They may contain passwords.")
     private boolean showsValues;
 
     @Mixin

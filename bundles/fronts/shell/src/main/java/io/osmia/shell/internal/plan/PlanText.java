@@ -35,7 +35,7 @@ public final class PlanText {
         plan.getLossesList().stream().filter(loss -> loss.getShortServicesCount() > 0).forEach(this::print);
         if (plan.getLossesCount() > 0) {
             long safe = plan.getLossesList().stream().filter(loss -> loss.getShortServicesCount() == 0).count();
-            line(safe + " of " + count(plan.getLossesCount(), "node") + " can fail without leaving a service short.");
+            line(safe + " of " + count(plan.getLossesCount(), "node") + " can fail without a service losing replicas.");
         }
         plan.getQuotasList().forEach(this::print);
         plan.getFindingsList().forEach(finding -> line(
@@ -65,7 +65,7 @@ public final class PlanText {
         line("tasks of " + service.getName() + ": " + service.getCreated() + " created, " + service.getReplaced()
                 + " replaced, " + service.getStopped() + " stopped, in " + count(service.getWaves(), "wave"));
         line("  running: " + service.getRunningBefore() + " now, at least " + service.getFewestRunning()
-                + " meanwhile, "
+                + " during the change, "
                 + service.getRunningAfter() + " at the end");
         if (service.getStepsCount() > MOST_LINES) {
             lines(service.getNodesList().stream().map(node -> "  node " + node.getNode() + ": " + node.getStarted()

@@ -27,7 +27,7 @@ final class ChangeText {
         if (!onManagers.isEmpty() && onManagers.size() < onManagers.getFirst().getManagers()) {
             Warning.print(session,
                     "this has changed " + onManagers.size() + " of " + onManagers.getFirst().getManagers()
-                            + " managers, and any of them may lead; --all changes all nodes");
+                            + " managers, and any of them may become the leader; --all changes all nodes");
         }
     }
 
@@ -47,7 +47,7 @@ final class ChangeText {
         }
         if (change.getWorkloads() > 0) {
             done += "; " + change.getWorkloads() + " workloads "
-                    + (would ? "would be handed over" : "were handed over, none was touched");
+                    + (would ? "would be handed over" : "were handed over, none was restarted");
         }
         if (!change.getWarning().isEmpty()) {
             done += ", but " + change.getWarning();

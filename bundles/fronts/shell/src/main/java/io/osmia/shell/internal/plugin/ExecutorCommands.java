@@ -8,10 +8,10 @@ public final class ExecutorCommands {
 
     public static final Entry GROUP = Entry.group(
             "executor",
-            "Look at the executors, which run tasks.",
+            "List and inspect executors, the plugins that run tasks.",
             List.of(
                     Entry.command("ls", ExecutorLs::new).calling("Control/ListNodes"),
-                    Entry.described("inspect", "Show all about an executor of the node.",
+                    Entry.described("inspect", "Show details of an executor of the node.",
                             session -> new PluginInspect(session, "executor"))
                             .calling("Plugins/ListPlugins")));
 

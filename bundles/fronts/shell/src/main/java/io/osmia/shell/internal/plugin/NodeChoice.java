@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** {@code --node} and {@code --all}, which select nodes instead of the connected node. */
 final class NodeChoice {
 
-    @Option(names = "--node", paramLabel = "NODE", description = "A node of the cluster, by name, id or start of its id, instead of the connected node. May be given several times.")
+    @Option(names = "--node", paramLabel = "NODE", description = "A node of the cluster, by name, ID or ID prefix, instead of the connected node. Repeatable.")
     private List<String> given = new ArrayList<>();
 
     @Option(names = "--all", description = "All nodes of the cluster.")

@@ -8,7 +8,7 @@ public final class PluginCommands {
 
     public static final Entry GROUP = Entry.group(
             "plugin",
-            "Look at the plugins of a node, and change them while it runs.",
+            "Manage the plugins of running nodes.",
             List.of(
                     Entry.command("ls", PluginLs::new).calling("Plugins/ListPlugins"),
                     Entry.command("inspect", session -> new PluginInspect(session, "plugin"))

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "inspect", description = "Show all about the active plugin of a name, else about one that is not active.")
+@Command(name = "inspect", description = "Show details of the active plugin with this name, else of an inactive one.")
 final class PluginInspect extends InspectCommand<Plugin> {
 
     @Parameters(paramLabel = "PLUGIN", description = "Name of a plugin, of its bundle or, if it was refused, of its file.")

@@ -12,7 +12,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "ls", description = "List the plugins of the node, or of several, also those that were refused.")
+@Command(name = "ls", description = "List the plugins of the node, or of several nodes, including rejected plugins.")
 final class PluginLs extends ListCommand<Plugin> {
 
     private static final String AWAY = "away";

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "remove", description = {
     "Remove a plugin from the node. A shipped plugin of the same name becomes active again.",
-    "An executor with workloads needs --force: they keep running until another executor takes them over."
+    "An executor with running tasks needs --force: they keep running until another executor takes them over."
 })
 final class PluginRemove extends SessionCommand {
 
@@ -50,7 +50,7 @@ final class PluginRemove extends SessionCommand {
 
         @Override
         public String unnecessary(NodePluginList node) {
-            return node.active(request.getName()).isPresent() ? "" : "passed over, the plugin is not active there";
+            return node.active(request.getName()).isPresent() ? "" : "skipped, the plugin is not active there";
         }
 
         @Override

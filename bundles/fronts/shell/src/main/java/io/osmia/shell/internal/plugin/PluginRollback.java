@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rollback", description = "Go back to the version of a plugin that was active before.")
+@Command(name = "rollback", description = "Roll a plugin back to its previous version.")
 final class PluginRollback extends SessionCommand {
 
     @Parameters(paramLabel = "PLUGIN", description = "Name of the plugin or of its bundle.")

@@ -24,7 +24,7 @@ final class PluginSet extends SessionCommand {
     @Parameters(index = "0", paramLabel = "PLUGIN", description = "Name of the plugin.")
     private String plugin = "";
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE", description = "The value secret:NAME stands for the data of a secret. KEY= returns to the default.")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE", description = "The value secret:NAME is replaced by the value of that secret. KEY= resets a setting to its default.")
     private List<String> settings = new ArrayList<>();
 
     @Mixin
@@ -54,7 +54,7 @@ final class PluginSet extends SessionCommand {
         List<PluginImpact> impacts = send(change.build());
         trial.print(session, impacts);
         if (trial.dryRun && impacts.isEmpty()) {
-            session.out().println("no running task would be harmed");
+            session.out().println("no running task would be affected");
         }
         if (refuses.test(impacts)) {
             trial.failIfRefused(true);

@@ -4,7 +4,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import picocli.CommandLine.Command;
 
 @Command(name = "update", description = {
-    "Replace a plugin by another version, also one that came with the distribution. The workloads of an executor keep running."
+    "Replace a plugin by another version, even one that ships with Osmia. The workloads of an executor keep running."
 })
 final class PluginUpdate extends PluginUpload {
 

@@ -74,7 +74,7 @@ abstract class PluginUpload extends SessionCommand {
 
         @Override
         public String unnecessary(NodePluginList node) {
-            return node.has(digest) ? "this jar is active there already" : "";
+            return node.has(digest) ? "this jar is already active there" : "";
         }
 
         @Override

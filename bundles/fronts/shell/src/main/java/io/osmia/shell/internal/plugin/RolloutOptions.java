@@ -17,10 +17,10 @@ final class RolloutOptions {
     @Mixin
     final NodeChoice nodes = new NodeChoice();
 
-    @Option(names = "--parallelism", paramLabel = "N", description = "Nodes at a time, with --node or --all. Default: 1.")
+    @Option(names = "--parallelism", paramLabel = "N", description = "Number of nodes to change at a time, with --node or --all. Default: 1.")
     private @Nullable Integer parallelism;
 
-    @Option(names = "--on-failure", paramLabel = "stop|continue", description = "Whether to go on with the other nodes when one refuses or is away. Default: stop; with --dry-run continue.")
+    @Option(names = "--on-failure", paramLabel = "stop|continue", description = "Whether to continue with the other nodes when one refuses or is down. Default: stop; with --dry-run continue.")
     private @Nullable OnFailure onFailure;
 
     @Mixin

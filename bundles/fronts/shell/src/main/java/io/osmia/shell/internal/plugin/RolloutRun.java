@@ -75,7 +75,7 @@ final class RolloutRun {
         }
         if (stopped) {
             throw Failure.refused(String.join("; ", failures)
-                    + "; nothing was changed on any node: wait for it, name the others with --node, or go on without it"
+                    + "; nothing was changed on any node: wait for it, name the others with --node, or continue without it"
                     + " with --on-failure continue");
         }
         List<NodePluginList> wanting =
@@ -128,7 +128,8 @@ final class RolloutRun {
     private synchronized NodePluginList seen(String id) {
         NodePluginList node = left.get(id);
         if (node == null) {
-            throw new IllegalStateException("the leader speaks of node " + id + ", which was not asked for or is done");
+            throw new IllegalStateException(
+                    "the leader reported on node " + id + ", which was not asked for or is done");
         }
         return node;
     }
@@ -184,10 +185,10 @@ final class RolloutRun {
     /** The error for a broken stream. The rollout has ended if the leader has changed, but goes on if only the connection broke. */
     private synchronized Failure lost(String why) {
         List<String> parts = new ArrayList<>(failures);
-        parts.add("nothing more is heard of the rollout: " + why);
+        parts.add("the connection to the rollout was lost: " + why);
         parts.add("done: " + (done.isEmpty() ? "no node" : sorted(done)));
-        parts.add("not heard of: " + sorted(left.values().stream().map(NodePluginList::name).toList()));
-        parts.add("'osmia plugin ls --all' shows what was done, and the same command again does the rest");
+        parts.add("no result from: " + sorted(left.values().stream().map(NodePluginList::name).toList()));
+        parts.add("'osmia plugin ls --all' shows what was done, and running the command again does the rest");
         return Failure.refused(String.join("; ", parts));
     }
 
@@ -195,10 +196,10 @@ final class RolloutRun {
         List<String> parts = new ArrayList<>(failures);
         if (!left.isEmpty()) {
             parts.add(
-                    "stopped there, not touched: " + sorted(left.values().stream().map(NodePluginList::name).toList()));
+                    "stopped there, not changed: " + sorted(left.values().stream().map(NodePluginList::name).toList()));
         }
         if (!done.isEmpty() && !options.trial.dryRun) {
-            parts.add("done: " + sorted(done) + "; '" + wayBack + "' takes it back");
+            parts.add("done: " + sorted(done) + "; '" + wayBack + "' rolls it back");
         }
         return String.join("; ", parts);
     }

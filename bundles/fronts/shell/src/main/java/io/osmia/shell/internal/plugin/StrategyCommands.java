@@ -8,11 +8,11 @@ public final class StrategyCommands {
 
     public static final Entry GROUP = Entry.group(
             "strategy",
-            "Look at the strategies, which decide where tasks run.",
+            "List and inspect strategies, the plugins that decide where tasks run.",
             List.of(
                     Entry.command("ls", StrategyLs::new).calling("Plugins/ListPlugins"),
                     Entry.command("diff", StrategyDiff::new).calling("Placements/ListShadowDecisions"),
-                    Entry.described("inspect", "Show all about a strategy of the node.",
+                    Entry.described("inspect", "Show details of a strategy of the node.",
                             session -> new PluginInspect(session, "strategy"))
                             .calling("Plugins/ListPlugins")));
 

@@ -12,10 +12,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "diff", description = "Show where a strategy in shadow would have placed tasks on other nodes.")
+@Command(name = "diff", description = "Show where a strategy in shadow mode would have placed tasks on other nodes.")
 final class StrategyDiff extends InspectCommand<ListShadowDecisionsResponse> {
 
-    @Parameters(paramLabel = "SERVICE", arity = "0..1", description = "Name, id or start of an id; otherwise all services.")
+    @Parameters(paramLabel = "SERVICE", arity = "0..1", description = "Name, ID or ID prefix; default: all services.")
     private String service = "";
 
     StrategyDiff(NodeConnection session) {
@@ -35,8 +35,9 @@ final class StrategyDiff extends InspectCommand<ListShadowDecisionsResponse> {
     protected void print(ListShadowDecisionsResponse decisions) {
         if (decisions.getTotalsCount() == 0) {
             session.out()
-                    .println("Nothing to compare: the label osmia.strategy.shadow of a service or of the cluster names"
-                            + " a strategy, and counts for tasks that are placed from then on.");
+                    .println(
+                            "Nothing to compare: set the label osmia.strategy.shadow on a service or on the cluster. It applies to"
+                                    + " tasks that are scheduled afterwards.");
             return;
         }
         totals(decisions.getTotalsList());

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** The table also shows strategies that services request and the node lacks; JSON only has the installed ones. */
-@Command(name = "ls", description = "List the strategies of the node and those that are missing, and how many services ask for each.")
+@Command(name = "ls", description = "List the strategies of the node and those that are missing, and how many services use each.")
 final class StrategyLs extends ListCommand<Plugin> {
 
     private static final String KIND = "strategy";

@@ -19,10 +19,11 @@ import picocli.CommandLine.Option;
 
 /** The flags of a change that is tried against the running tasks, and the output of its impacts. */
 final class TrialOptions {
-    @Option(names = "--dry-run", description = "Only try the change, and name the tasks that it would harm.")
+    @Option(names = "--dry-run", description = "Dry run: list the tasks that the change would disrupt.")
     boolean dryRun;
 
-    @Option(names = {"-f", "--force"}, description = "Make the change even if it harms running tasks, and do not ask.")
+    @Option(names = {"-f",
+        "--force"}, description = "Make the change even if it disrupts running tasks, without confirmation.")
     boolean force;
 
     /** All managers report the same impacts on placement. */

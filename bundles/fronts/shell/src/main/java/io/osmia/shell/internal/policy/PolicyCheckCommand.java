@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "check", description = "List the stored objects that the policies would refuse today.")
 final class PolicyCheckCommand extends SessionCommand {
 
-    @Parameters(paramLabel = "POLICY", arity = "0..1", description = "Otherwise all policies, also those in shadow.")
+    @Parameters(paramLabel = "POLICY", arity = "0..1", description = "The policy to check. Default: all, including those in shadow mode.")
     private String policy = "";
 
     @Mixin

@@ -7,15 +7,15 @@ import java.util.List;
 /** {@code osmia policy}. */
 public final class PolicyCommands {
 
-    public static final Entry GROUP = Entry.group("policy", "Look at the admission policies, and try them out.",
+    public static final Entry GROUP = Entry.group("policy", "List and test admission policies.",
             List.of(
                     Entry.command("ls", PolicyLs::new).calling("Policies/ListPolicies"),
                     Entry.command("check", PolicyCheckCommand::new).calling("Policies/CheckPolicies"),
                     Entry.command("log", PolicyLog::new).calling("Policies/ListPolicies"),
-                    Entry.described("shadow", "Let a policy only record what it would refuse.",
+                    Entry.described("shadow", "Put a policy in shadow mode: it only records what it would refuse.",
                             session -> new PolicyMode(session, true))
                             .calling("Control/UpdateCluster"),
-                    Entry.described("enforce", "Take a policy out of shadow.",
+                    Entry.described("enforce", "Enforce a policy that is in shadow mode.",
                             session -> new PolicyMode(session, false))
                             .calling("Control/UpdateCluster")));
 

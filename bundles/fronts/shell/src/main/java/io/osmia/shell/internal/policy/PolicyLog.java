@@ -8,7 +8,7 @@ import io.osmia.wire.osmia.ListPoliciesRequest;
 import io.osmia.wire.osmia.ListPoliciesResponse;
 import picocli.CommandLine.Command;
 
-@Command(name = "log", description = "Show the recent refusals and warnings of policies, also of those in shadow.")
+@Command(name = "log", description = "Show the recent refusals and warnings of policies, including those in shadow mode.")
 final class PolicyLog extends InspectCommand<ListPoliciesResponse> {
 
     PolicyLog(NodeConnection session) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command
 final class PolicyMode extends SessionCommand {
 
-    @Parameters(paramLabel = "POLICY", description = "Its name. It can go into shadow before it is installed.")
+    @Parameters(paramLabel = "POLICY", description = "Name of the policy. It can be put in shadow mode before it is installed.")
     private String policy = "";
 
     private final boolean shadow;

@@ -16,13 +16,13 @@ import picocli.CommandLine.Parameters;
 @Command(name = "ack", description = "Acknowledge problems: they send no alert, and 'status --check' ignores them.")
 final class ProblemAck extends SessionCommand {
 
-    @Parameters(paramLabel = "PROBLEM", description = "Its key; or a name or a code, for all present problems that have it.")
+    @Parameters(paramLabel = "PROBLEM", description = "Key of a problem; or a name or code, to select all current problems that have it.")
     private String name = "";
 
     @Option(names = "--for", paramLabel = "DURATION", description = "Only for this time, such as 8h. Default: until the problem ends.")
     private @Nullable String duration;
 
-    @Option(names = "--undo", description = "Take the acknowledgement back.")
+    @Option(names = "--undo", description = "Remove the acknowledgement.")
     private boolean undo;
 
     @Mixin

@@ -14,10 +14,10 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "ls", description = "List the problems, also the acknowledged ones.")
+@Command(name = "ls", description = "List the problems, including acknowledged ones.")
 final class ProblemLs extends ListCommand<Concern> {
 
-    @Option(names = "--ended", description = "The last 100 problems that are over, the latest first.")
+    @Option(names = "--ended", description = "List the last 100 resolved problems, newest first.")
     private boolean ended;
 
     ProblemLs(NodeConnection session) {

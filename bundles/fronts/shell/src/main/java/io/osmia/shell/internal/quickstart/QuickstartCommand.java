@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "quickstart", header = "Start a node in the background, with a service of three processes.", description = {
-    "The node is your own: only you may open its socket.",
-    "It may run programs of this machine as your user; its services are such programs."
+@Command(name = "quickstart", header = "Start a node in the background, with a sample service of three processes.", description = {
+    "Only your user may open its socket.",
+    "Its services run as plain processes on this machine, under your user."
 })
 public final class QuickstartCommand extends SessionCommand {
 
     @Option(names = "--state-dir", paramLabel = "DIR", description = "State directory of the node. Default: osmia-quickstart below XDG_STATE_HOME or ~/.local/state.")
     private @Nullable Path stateDir;
 
-    @Option(names = "--stop", description = "End the node and its processes, and remove the directory.")
+    @Option(names = "--stop", description = "Stop the node and its processes, and remove the directory.")
     private boolean stop;
 
     public QuickstartCommand(NodeConnection session) {
@@ -113,7 +113,7 @@ public final class QuickstartCommand extends SessionCommand {
         out.println("  osmia service scale hello=5 --wait");
         out.println("  osmia service logs hello");
         out.println();
-        out.println("End it all: osmia quickstart --stop"
+        out.println("To stop and remove it: osmia quickstart --stop"
                 + (stateDir == null ? "" : " --state-dir " + QuotedWords.quote(folder.dir().toString())));
     }
 
@@ -135,8 +135,9 @@ public final class QuickstartCommand extends SessionCommand {
         }
         if (!folder.isOurs()) {
             throw Failure
-                    .refused("state directory " + folder.dir() + " was not made by quickstart, so it is not removed; "
-                            + "name the right one with --state-dir");
+                    .refused(
+                            "state directory " + folder.dir() + " was not created by quickstart, so it is not removed; "
+                                    + "name the right one with --state-dir");
         }
         new QuickstartStop(atNode, folder).run();
         session.out().println("Stopped; " + folder.dir() + " is removed.");

@@ -55,14 +55,15 @@ record QuickstartDirectory(Path dir) {
     void prepare() throws IOException {
         if (UnixSockets.isTooLong(socket())) {
             throw Failure.refused("state directory " + dir + " is too long: its socket would have "
-                    + UnixSockets.length(socket()) + " bytes, a unix socket takes " + UnixSockets.LONGEST_PATH
+                    + UnixSockets.length(socket()) + " bytes, the limit for a unix socket is "
+                    + UnixSockets.LONGEST_PATH
                     + "; name a shorter one with --state-dir");
         }
         if (isOurs()) {
             return;
         }
         if (exists() && !isEmpty()) {
-            throw Failure.refused("state directory " + dir + " exists and was not made by quickstart; "
+            throw Failure.refused("state directory " + dir + " exists and was not created by quickstart; "
                     + "name another one with --state-dir");
         }
         Path topmost = topmostMissing();

@@ -60,12 +60,12 @@ final class QuickstartNode {
         Instant end = session.now().plus(START_BOUND);
         while (!isReady()) {
             if (!node.isAlive()) {
-                throw Failure.refused("the node ended: " + log.lastError() + " (its log: " + log.file() + ")");
+                throw Failure.refused("the node exited: " + log.lastError() + " (its log: " + log.file() + ")");
             }
             if (!session.now().isBefore(end)) {
                 throw Failure.refused("the node is not ready after " + START_BOUND.toSeconds() + " s; its log: "
                         + log.file()
-                        + "; wait for it with 'osmia quickstart' or end it with 'osmia quickstart --stop'");
+                        + "; wait for it with 'osmia quickstart' or stop it with 'osmia quickstart --stop'");
             }
             session.surroundings().pause().accept(POLL);
         }

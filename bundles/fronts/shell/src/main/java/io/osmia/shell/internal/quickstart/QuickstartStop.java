@@ -61,11 +61,11 @@ final class QuickstartStop {
                     .listTasks(ListTasksRequest.getDefaultInstance())
                     .getTasksCount() == 0);
         } catch (NotReachableException e) {
-            session.err().println("The node does not answer; ending its processes without it.");
+            session.err().println("The node does not answer; stopping its processes directly.");
         } catch (StatusRuntimeException e) {
             session.err()
                     .println("The node refuses (" + Failure.of(e).getMessage()
-                            + "); ending its processes without it.");
+                            + "); stopping its processes directly.");
         }
     }
 
@@ -90,7 +90,7 @@ final class QuickstartStop {
         }
         List<HostProcess> alive = left.find();
         if (!alive.isEmpty()) {
-            throw Failure.refused("process " + alive.getFirst().pid() + " does not end; end it, then try again");
+            throw Failure.refused("process " + alive.getFirst().pid() + " does not exit; kill it, then try again");
         }
     }
 

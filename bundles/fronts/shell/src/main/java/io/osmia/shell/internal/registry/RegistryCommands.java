@@ -10,7 +10,7 @@ public final class RegistryCommands {
 
     public static final Entry GROUP = Entry.group(
             "registry",
-            "Keep credentials for private images in the cluster.",
+            "Store credentials for private images in the cluster.",
             List.of(
                     Entry.command("login", RegistryLogin::new).calling("Registries/Login"),
                     Entry.command("ls", RegistryLs::new).calling("Control/ListSecrets"),

@@ -83,7 +83,7 @@ final class ContainerRun implements OneOff {
     private void pull() throws IOException {
         ImageReference image = ImageReference.parse(options.image)
                 .orElseThrow(() -> Failure.refused("no such image: " + options.image));
-        Warning.print(session, "the chosen node lacks " + options.image + "; pulling it on all nodes");
+        Warning.print(session, "the chosen node does not have " + options.image + "; pulling it on all nodes");
         EngineRequest.Builder pull = EngineCall.request("", "POST", "/images/create").addQuery(EngineCall
                 .pair("fromImage",
                         options.image + (image.tag().isEmpty() && image.digest().isEmpty() ? ":latest" : "")));
@@ -173,7 +173,7 @@ final class ContainerRun implements OneOff {
             }
         } catch (IOException | Failure | StatusRuntimeException e) {
             Warning.print(session, "container " + Optional.ofNullable(made).orElseThrow().getEngine().getName()
-                    + " may be left: " + e.getMessage());
+                    + " may not have been removed: " + e.getMessage());
         }
     }
 

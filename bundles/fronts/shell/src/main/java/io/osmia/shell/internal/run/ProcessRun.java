@@ -100,7 +100,7 @@ final class ProcessRun implements OneOff {
                 session.control().removeService(RemoveServiceRequest.newBuilder().setServiceId(serviceId).build());
             }
         } catch (StatusRuntimeException e) {
-            Warning.print(session, Failure.of(e).getMessage() + "; if the job is left: osmia service rm " + name);
+            Warning.print(session, Failure.of(e).getMessage() + "; if the job still exists: osmia service rm " + name);
         }
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "run", description = "Run a container or a process once, on any node.", sortOptions = false, footer = {
     "",
-    "Flags come before the image; what follows it belongs to the program. The exit code is that of the program.",
+    "Flags come before the image; everything after it is passed to the program. The exit code is that of the program.",
     "  osmia run --rm -it --network backend redis redis-cli -h db",
     "  osmia run --constraint node.hostname==n2 osmia/host df -h"})
 public final class RunCommand implements Callable<Integer> {

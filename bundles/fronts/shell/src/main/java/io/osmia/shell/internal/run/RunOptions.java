@@ -13,20 +13,20 @@ import picocli.CommandLine.Parameters;
 /** The flags of {@code osmia run}. */
 final class RunOptions {
 
-    @Option(names = "--rm", description = "Remove the container when it has ended. A process never leaves anything.")
+    @Option(names = "--rm", description = "Remove the container when it exits. A process is always cleaned up.")
     boolean remove;
 
-    @Option(names = {"-i", "--interactive"}, description = "Pass standard input on to the program.")
+    @Option(names = {"-i", "--interactive"}, description = "Forward standard input to the program.")
     boolean interactive;
 
-    @Option(names = {"-t", "--tty"}, description = "Give the container a terminal.")
+    @Option(names = {"-t", "--tty"}, description = "Allocate a pseudo-TTY.")
     boolean tty;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Name of the container, or of the job of a process.")
+    @Option(names = "--name", paramLabel = "NAME", description = "Name of the container, or of the job that runs the process.")
     String name = "";
 
     @Option(names = {"-e",
-        "--env"}, paramLabel = "KEY[=VALUE]", description = "Environment. Without a value: the value in your environment. Repeatable.")
+        "--env"}, paramLabel = "KEY[=VALUE]", description = "Environment variable. Without a value: the value in your environment. Repeatable.")
     private List<String> env = new ArrayList<>();
 
     @Option(names = {"-w", "--workdir"}, paramLabel = "PATH", description = "Working directory.")
@@ -36,16 +36,16 @@ final class RunOptions {
     String user = "";
 
     @Option(names = {"-m",
-        "--memory"}, paramLabel = "SIZE", description = "Memory to reserve and to allow, such as 512m.")
+        "--memory"}, paramLabel = "SIZE", description = "Memory reservation and limit, such as 512m.")
     private String memory = "0";
 
-    @Option(names = "--network", paramLabel = "NETWORK", description = "A network of the cluster; for a container an attachable one. Repeatable.")
+    @Option(names = "--network", paramLabel = "NETWORK", description = "Connect to this overlay network; for a container, it must be attachable. Repeatable.")
     private List<String> networks = new ArrayList<>();
 
-    @Option(names = "--constraint", paramLabel = "RULE", description = "A rule for the node, such as node.hostname==n2. Repeatable.")
+    @Option(names = "--constraint", paramLabel = "RULE", description = "Placement constraint, such as node.hostname==n2. Repeatable.")
     List<String> constraints = new ArrayList<>();
 
-    @Parameters(index = "0", paramLabel = "IMAGE", description = "osmia/host runs a program of the node.")
+    @Parameters(index = "0", paramLabel = "IMAGE", description = "The image; osmia/host runs a program directly on the node.")
     String image = "";
 
     @Parameters(index = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "autoscaling", description = "Show the load of a service with autoscaling, and the last changes of its replicas.")
 final class ServiceAutoscaling extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "SERVICE", description = "Name, ID or ID prefix.")
     private String service = "";
 
     @Mixin

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 /** Base of the commands that change one service and can wait for its tasks. */
 abstract class ServiceChangeCommand extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "SERVICE", description = "Name, ID or ID prefix.")
     String service = "";
 
     @Mixin

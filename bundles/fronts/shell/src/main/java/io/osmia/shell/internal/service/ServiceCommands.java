@@ -8,7 +8,7 @@ public final class ServiceCommands {
 
     public static final Entry GROUP = Entry.group(
             "service",
-            "Create, change and look at services.",
+            "Manage services.",
             List.of(
                     Entry.command("create", ServiceCreate::new).calling("Control/CreateService"),
                     Entry.command("ls", ServiceLs::new).calling("Control/ListServices"),

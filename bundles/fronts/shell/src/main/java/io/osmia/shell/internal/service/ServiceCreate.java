@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "create", description = "Create a service and print its id.", sortOptions = false, footer = {"",
-    "Flags come before the image; what follows it belongs to the program.",
+    "Flags come before the image; everything after it is passed to the program.",
     "  osmia service create --name web -p 80:80 nginx",
     "A process of this machine:",
     "  osmia service create --name clock osmia/host sleep 60"})
@@ -53,10 +53,10 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
         }
     }
 
-    @Parameters(paramLabel = "IMAGE [COMMAND...]", arity = "0..*", hideParamSyntax = true, description = "The same as --image, and --args for each further word.")
+    @Parameters(paramLabel = "IMAGE [COMMAND...]", arity = "0..*", hideParamSyntax = true, description = "The image and the arguments of the program; the same as --image and --args.")
     private List<String> words = new ArrayList<>();
 
-    @Option(names = {"-q", "--quiet"}, description = "No progress of --wait.")
+    @Option(names = {"-q", "--quiet"}, description = "Do not show the progress of --wait.")
     private boolean quiet;
 
     @Option(names = "--mode", paramLabel = "MODE", description = "replicated: a number of replicas (default); global: one task on each node; replicated-job, global-job: the same with tasks that run until they have completed. With --schedule the default is replicated-job.")
@@ -154,7 +154,7 @@ final class ServiceCreate extends SessionCommand implements UnsupportedFlags {
         String problem = flag.split("=", 2)[0]
                 + " comes after the image, so it is an argument of the program; flags come before the image";
         if (AtTerminal.is(session.out()) || AtTerminal.is(session.err())) {
-            throw Failure.usage(problem + ". If it is meant for the program, write -- before the image");
+            throw Failure.usage(problem + ". If it is intended for the program, write -- before the image");
         }
         Warning.print(session, problem);
     }

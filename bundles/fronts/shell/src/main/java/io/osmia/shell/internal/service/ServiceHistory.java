@@ -16,10 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "history", description = "List the last ten specs of a service, with time and author.")
+@Command(name = "history", description = "List the last ten revisions of a service, with time and author.")
 final class ServiceHistory extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "SERVICE", description = "Name, ID or ID prefix.")
     private String service = "";
 
     @Mixin

@@ -13,13 +13,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "inspect", description = "Show all about a service.")
+@Command(name = "inspect", description = "Show details of a service.")
 final class ServiceInspect extends InspectCommand<Service> {
 
-    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "SERVICE", description = "Name, ID or ID prefix.")
     private String service = "";
 
-    @Option(names = {"-a", "--all"}, description = "Also tasks that are not meant to run any more.")
+    @Option(names = {"-a", "--all"}, description = "Include stopped and replaced tasks.")
     private boolean all;
 
     ServiceInspect(NodeConnection session) {

@@ -12,13 +12,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "logs", description = "Show what the tasks of services print.")
+@Command(name = "logs", description = "Show the logs of services.")
 final class ServiceLogs extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "SERVICE", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> services = new ArrayList<>();
 
-    @Option(names = "--removed", description = "Instead, the last lines of the tasks that were scaled away.")
+    @Option(names = "--removed", description = "Show the last lines of the tasks that were removed by scaling down instead.")
     private boolean removed;
 
     @Mixin

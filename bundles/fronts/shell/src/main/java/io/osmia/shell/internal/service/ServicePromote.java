@@ -13,7 +13,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "promote", description = "Let a canary update continue, or move the traffic of a blue-green update to its new tasks.")
+@Command(name = "promote", description = "Let a canary update continue, or switch the traffic of a blue-green update to its new tasks.")
 final class ServicePromote extends ServiceChangeCommand {
 
     @Mixin

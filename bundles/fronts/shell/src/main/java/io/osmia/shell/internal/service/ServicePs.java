@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "ps", description = "List the tasks of services.")
 final class ServicePs extends TaskListCommand {
 
-    @Parameters(paramLabel = "SERVICE", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "SERVICE", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> services = new ArrayList<>();
 
     private int ended;
@@ -61,7 +61,7 @@ final class ServicePs extends TaskListCommand {
                 .findFirst();
         if (waiting.isPresent() && AtTerminal.is(session.out())) {
             Words.print(session.err(), "", "The command 'task why " + new Slots(session).name(waiting.get(), "")
-                    + "' tells the reason for each node.");
+                    + "' shows the reason for each node.");
         }
     }
 

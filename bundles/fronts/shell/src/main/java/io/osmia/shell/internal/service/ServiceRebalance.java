@@ -20,13 +20,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rebalance", description = "Move tasks to the nodes that their strategy would choose now, as an update with the fewest moves.")
+@Command(name = "rebalance", description = "Move tasks to the nodes that their strategy would choose now, as a rolling update that moves as few tasks as possible.")
 final class ServiceRebalance extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", description = "Names, ids or starts of ids. Default: all replicated services that are not being updated.")
+    @Parameters(paramLabel = "SERVICE", description = "Names, IDs or ID prefixes. Default: all replicated services that are not being updated.")
     private List<String> services = new ArrayList<>();
 
-    @Option(names = "--max-moves", paramLabel = "N", description = "Move at most this many tasks in all.")
+    @Option(names = "--max-moves", paramLabel = "N", description = "Move at most this many tasks in total.")
     private @Nullable Long maxMoves;
 
     @Mixin

@@ -8,7 +8,7 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "restart", description = "Replace all tasks of a service, at the pace of an update; or that of one slot, such as db.2.")
+@Command(name = "restart", description = "Restart a service as a rolling update, or one replica, such as db.2.")
 final class ServiceRestart extends ServiceChangeCommand {
 
     @Mixin

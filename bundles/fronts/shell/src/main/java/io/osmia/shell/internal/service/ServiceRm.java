@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "rm", description = "Remove services; their processes are stopped.")
 final class ServiceRm extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "SERVICE", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> services = new ArrayList<>();
 
     @Mixin

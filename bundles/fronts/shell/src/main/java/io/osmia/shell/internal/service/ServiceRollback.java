@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(name = "rollback", description = "Undo the last update of a service. A second rollback applies it again.")
 final class ServiceRollback extends ServiceChangeCommand {
 
-    @Option(names = "--to", paramLabel = "REVISION", description = "Update to this spec of 'osmia service history' instead. The number of replicas stays.")
+    @Option(names = "--to", paramLabel = "REVISION", description = "Roll back to this revision of 'osmia service history' instead. The number of replicas stays.")
     private @Nullable Long revision;
 
     @Mixin
@@ -58,7 +58,7 @@ final class ServiceRollback extends ServiceChangeCommand {
         }
         reportAndWait(rolledBack, "service "
                 + rolledBack.getSpec().getAnnotations().getName()
-                + (revision == null ? " is as it was before its last update"
+                + (revision == null ? " is rolled back to its previous spec"
                         : " has the spec of revision " + revision),
                 revision == null);
     }
@@ -98,7 +98,7 @@ final class ServiceRollback extends ServiceChangeCommand {
     static UpdateServiceRequest request(Service found) {
         if (!found.hasPreviousSpec()) {
             throw Failure.refused("service " + found.getSpec().getAnnotations().getName()
-                    + (found.hasUpdateStatus() ? " keeps no former version" : " was never updated")
+                    + (found.hasUpdateStatus() ? " has no previous spec" : " was never updated")
                     + ", so there is nothing to roll back");
         }
         return ServiceUpdate.request(found, found.getSpec().toBuilder()).toBuilder()

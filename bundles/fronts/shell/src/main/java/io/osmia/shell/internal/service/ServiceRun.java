@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "run", description = "Start a run of a job now.")
 final class ServiceRun extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "SERVICE", description = "Name, ID or ID prefix.")
     private String service = "";
 
     @Mixin
@@ -28,6 +28,6 @@ final class ServiceRun extends SessionCommand {
         boolean queued =
                 session.jobs().runJob(RunJobRequest.newBuilder().setServiceId(job.getId()).build()).getQueued();
         output.print(session, job.getId(), job.getId(), "job " + job.getSpec().getAnnotations().getName()
-                + (queued ? " runs again when its present run has ended" : " runs"));
+                + (queued ? " runs again when its current run has ended" : " runs"));
     }
 }

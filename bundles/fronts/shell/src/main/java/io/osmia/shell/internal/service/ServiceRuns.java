@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "runs", description = "List the next run and the last runs of a periodic job.")
 final class ServiceRuns extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "SERVICE", description = "Name, ID or ID prefix.")
     private String service = "";
 
     @Mixin

@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "scale", description = "Set how many replicas services have.")
+@Command(name = "scale", description = "Set the number of replicas of services.")
 public final class ServiceScale extends SessionCommand {
 
     private static final long MOST = 100_000;
@@ -33,7 +33,7 @@ public final class ServiceScale extends SessionCommand {
     @Parameters(paramLabel = "SERVICE=REPLICAS", arity = "1..*", description = "Such as web=5.")
     private List<String> wanted = new ArrayList<>();
 
-    @Option(names = "--force", description = "Also to more than 100,000 replicas.")
+    @Option(names = "--force", description = "Allow more than 100,000 replicas.")
     private boolean force;
 
     @Mixin

@@ -3,7 +3,7 @@ package io.osmia.shell.internal.service;
 import io.osmia.shell.internal.command.NodeConnection;
 import picocli.CommandLine.Command;
 
-@Command(name = "start", description = "Start a stopped slot, such as db.2.")
+@Command(name = "start", description = "Start a stopped replica, such as db.2.")
 final class ServiceStart extends ServiceChangeCommand {
 
     ServiceStart(NodeConnection session) {

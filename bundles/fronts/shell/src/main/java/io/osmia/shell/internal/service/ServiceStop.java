@@ -5,7 +5,7 @@ import io.osmia.shell.internal.command.NodeConnection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "stop", description = "Stop one slot with local volumes, such as db.2, until 'service start'.")
+@Command(name = "stop", description = "Stop one replica with local volumes, such as db.2, until 'service start'.")
 final class ServiceStop extends ServiceChangeCommand {
 
     @Mixin

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "top", description = "Show the CPU and memory that the tasks of services use. 100 %% is one core.")
 final class ServiceTop extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", arity = "0..*", description = "Names, ids or starts of ids. Default: all.")
+    @Parameters(paramLabel = "SERVICE", arity = "0..*", description = "Names, IDs or ID prefixes. Default: all.")
     private List<String> services = new ArrayList<>();
 
     @Mixin

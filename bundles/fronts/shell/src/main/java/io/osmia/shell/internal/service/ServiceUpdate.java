@@ -20,13 +20,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "update", description = "Change the settings of a service that flags name, and keep the others.", sortOptions = false)
+@Command(name = "update", description = "Update a service. Settings without a flag stay unchanged.", sortOptions = false)
 final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFlags {
 
     @Option(names = "--force", description = "Replace all tasks even if nothing else changed.")
     private boolean force;
 
-    @Option(names = "--rollback", description = "Take back the last update, as 'service rollback' does.")
+    @Option(names = "--rollback", description = "Roll back the last update, as 'service rollback' does.")
     private boolean rollback;
 
     @Mixin

@@ -125,7 +125,7 @@ final class RemoteProcess implements AutoCloseable {
         String last = messages.last();
         return new Failure(code == FAILURE_OF_SSH ? ExitCode.UNREACHABLE : ExitCode.REFUSED, target + ": "
                 + (last.isEmpty()
-                        ? "the login has ended with code " + code + "; see whether ssh gives you a shell there"
+                        ? "ssh exited with code " + code + "; check that ssh gives you a shell there"
                         : last));
     }
 

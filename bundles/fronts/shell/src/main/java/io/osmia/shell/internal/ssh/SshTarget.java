@@ -25,7 +25,7 @@ public record SshTarget(String user, String host, String port, String socket) {
         if (!parts.matches()) {
             // The text may have a password.
             throw Failure.usage("'" + text.replaceFirst(":(?!//).*@", ":***@")
-                    + "' is no SSH login; write ssh://[USER@]MACHINE[:PORT],"
+                    + "' is not an SSH login; write ssh://[USER@]MACHINE[:PORT],"
                     + " with an IPv6 address in brackets");
         }
         IntFunction<String> part = number -> Objects.requireNonNullElse(parts.group(number), "");

@@ -55,8 +55,11 @@ final class AttachedJob {
             }
             stays = !streams.getTaskId().isEmpty()
                     && Set.of(Status.Code.UNAVAILABLE, Status.Code.ABORTED).contains(e.getStatus().getCode());
-            throw stays ? Failure.unreachable("the connection to job " + name + " is lost, and its program may run on;"
-                    + " see 'osmia service logs " + name + "' and 'osmia service ps " + name + "'") : e;
+            throw stays
+                    ? Failure.unreachable(
+                            "the connection to job " + name + " is lost, and its program may still be running;"
+                                    + " see 'osmia service logs " + name + "' and 'osmia service ps " + name + "'")
+                    : e;
         } finally {
             if (stays) {
                 Warning.print(session, "the job stays until 'osmia service rm " + name + "'");
@@ -98,7 +101,8 @@ final class AttachedJob {
             Context.ROOT.run(() -> session.client().linearizable().services().remove(name));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.NOT_FOUND) {
-                Warning.print(session, Failure.of(e).getMessage() + "; if the job is left: osmia service rm " + name);
+                Warning.print(session,
+                        Failure.of(e).getMessage() + "; if the job still exists: osmia service rm " + name);
             }
         } finally {
             if (interrupted) {

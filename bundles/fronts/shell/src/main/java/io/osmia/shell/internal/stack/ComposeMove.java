@@ -87,7 +87,8 @@ final class ComposeMove {
         out.flush();
         for (ComposeContainer container : project.containers()) {
             if (container.runs() && !names(specs).contains(project.service(container))) {
-                steps.warn("container " + container.name() + " runs on, and will not reach the services by their names;"
+                steps.warn("container " + container.name()
+                        + " keeps running, and will not reach the services by their names;"
                         + " if it belongs to a profile, give --profile");
             }
         }
@@ -98,7 +99,7 @@ final class ComposeMove {
         boolean interrupts = project.of(names(specs)).stream().anyMatch(ComposeContainer::runs);
         if (interrupts && !agreed && !(Prompt.hasPerson(session) && Prompt.agrees(session))) {
             throw Failure.refused("nothing was changed; give --yes to move the project, or remove its containers with"
-                    + " 'docker compose down', which gives up their anonymous volumes");
+                    + " 'docker compose down', which abandons their anonymous volumes");
         }
     }
 
@@ -106,7 +107,7 @@ final class ComposeMove {
     void run(StackChanges deployment, SubmitDeploymentRequest.Builder settings, Runnable await) {
         // Images, networks and files come first, which keeps them out of the downtime.
         Predicate<StackChange> ofService = change -> change.kind().equals("service");
-        steps.apply(deployment.only(ofService.negate()), "the containers run on");
+        steps.apply(deployment.only(ofService.negate()), "the containers keep running");
         StackChanges services = new StackChanges(deployment.changes().stream().filter(ofService)
                 .map(change -> change.withStoredIds(session.client())).toList());
         despiteSignals(() -> orBack(services, () -> {
@@ -115,7 +116,8 @@ final class ComposeMove {
             project.recordMove(project.of(names(specs)));
         }));
         orBack(services, await);
-        steps.say("project " + steps.name() + " has moved; its stopped containers stay for the way back");
+        steps.say("project " + steps.name()
+                + " has moved; its stopped containers are kept, so that you can return to Compose");
     }
 
     /** Finishes the work even after Ctrl-C or a hangup, which would leave the project with neither containers nor services. */
@@ -202,7 +204,7 @@ final class ComposeMove {
     /** Removes networks, secrets and configs. A failure is only a warning, so that the containers still start again. */
     private void removeRest(StackChanges removal) {
         try {
-            steps.apply(removal, "'osmia stack down' makes them");
+            steps.apply(removal, "'osmia stack down' applies them");
         } catch (StatusRuntimeException e) {
             steps.warn(reason(e));
         }

@@ -64,7 +64,7 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
             Map<String, Node> nodes = nodes(NodeEngines.of(steps.session().client()), engine, found);
             if (nodes.size() < found.size()) {
                 steps.warn("the Compose project " + stack.name()
-                        + " of your engine stays as it is, and its data are not moved;"
+                        + " of your engine stays as it is, and its data is not moved;"
                         + " a move needs an operator, and that engine on a node that is up");
                 return Optional.empty();
             }

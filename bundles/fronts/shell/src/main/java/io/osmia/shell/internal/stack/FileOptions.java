@@ -24,7 +24,7 @@ final class FileOptions extends ProjectOptions.WithShortFile {
         "--compose-file"}, paramLabel = "FILE", split = ",", hideParamSyntax = true, description = "Compose file, or - for standard input. Repeatable: later files override earlier ones. Default: compose.yaml and its override file, as Compose finds them.")
     private @Nullable List<Path> files;
 
-    @Option(names = "--compose", description = "Read the files as Docker Compose does. The stack remembers that, until --compose=false. Default without -c.")
+    @Option(names = "--compose", description = "Compose mode: read the files as Docker Compose does. The stack remembers this until --compose=false. Default without -c.")
     private @Nullable Boolean compose;
 
     private final List<String> warnings = new ArrayList<>();

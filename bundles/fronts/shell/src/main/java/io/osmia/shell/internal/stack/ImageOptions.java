@@ -19,7 +19,7 @@ final class ImageOptions {
         ALWAYS, MISSING, NEVER, POLICY
     }
 
-    @Option(names = "--resolve-image", paramLabel = "always|changed|never", description = "When to ask the registry for the digest of an image. Default: always, but changed for a service that writes data; in Compose mode as 'pull_policy' says, or else changed.")
+    @Option(names = "--resolve-image", paramLabel = "always|changed|never", description = "When to query the registry for the digest of an image. Default: always, but changed for a service that writes data; in Compose mode as 'pull_policy' says, or else changed.")
     private DeployOptions.Resolve resolve = DeployOptions.Resolve.DEFAULT;
 
     @Option(names = "--pull", paramLabel = "always|missing|never", description = "Compose's name for --resolve-image.")
@@ -31,7 +31,7 @@ final class ImageOptions {
     @Option(names = "--build", description = "Build the images of services with 'build'. Default.")
     private boolean build;
 
-    @Option(names = "--no-build", description = "Build no image. A service with 'build' gets its 'image', or else keeps its present one.")
+    @Option(names = "--no-build", description = "Do not build images. A service with 'build' gets its 'image', or else keeps its current image.")
     private boolean noBuild;
 
     boolean builds(NodeConnection session) {

@@ -32,7 +32,8 @@ final class LeaderVerdict {
         List<Service> services = rollout.services();
         missingImage(services).ifPresent(reason -> steps.deployments().cancel(submitted, reason));
         submitted.getNotAwaitedList().forEach(
-                name -> steps.warn("service " + name + " was not ready before this deployment, so it cannot fail it"));
+                name -> steps.warn("service " + name
+                        + " was not ready before this deployment, so its failures do not fail the deployment"));
         Deployment verdict;
         try (StackProgress progress = new StackProgress(steps, services, rollout.progress(), false)) {
             boolean observes = rollout.waits().waitsForAll() && services.stream()
@@ -46,7 +47,7 @@ final class LeaderVerdict {
         }
         if (verdict.getPromotable()) {
             rollout.progress().printf(
-                    "'osmia stack promote %1$s' continues the update, 'osmia stack rollback %1$s' takes it back%n",
+                    "'osmia stack promote %1$s' continues the update, 'osmia stack rollback %1$s' rolls it back%n",
                     steps.name());
         } else if (verdict.getState() == State.SUPERSEDED) {
             awaitLaterChange();
@@ -88,7 +89,7 @@ final class LeaderVerdict {
             rollout.awaitServices(true);
         } catch (Failure failure) {
             throw Failure.refused(failure.getMessage()
-                    + "; the stack was not taken back, because somebody else has changed it meanwhile;"
+                    + "; the stack was not rolled back, because another client has changed it in the meantime;"
                     + " see 'osmia stack history " + steps.name() + "'");
         }
     }
@@ -103,7 +104,7 @@ final class LeaderVerdict {
     }
 
     private Failure showRollback(Deployment failed) {
-        steps.warn(failed.getFailure().getReason() + "; taking the deployment back");
+        steps.warn(failed.getFailure().getReason() + "; rolling the deployment back");
         Deployment written =
                 steps.deployments().await(failed, state -> state.getChangesLeft() == 0 || !state.getReason().isEmpty());
         written.getTakenBackList().subList(0, written.getTakenBackCount() - written.getChangesLeft())
@@ -113,7 +114,7 @@ final class LeaderVerdict {
             return awaitRollback(written);
         }
         return written.hasEnded()
-                ? Failure.refused("stack " + steps.name() + " was not taken back as a whole: " + written.getReason())
+                ? Failure.refused("stack " + steps.name() + " was not rolled back completely: " + written.getReason())
                 : takenBack(written);
     }
 
@@ -125,16 +126,16 @@ final class LeaderVerdict {
                 .max(Duration::compareTo).orElse(OsmiaClient.RETRY_TIME));
         try (StackProgress progress = new StackProgress(steps, services, rollout.progress(), true)) {
             return progress.awaitEnd(written, limit).map(this::takenBack).orElseGet(() -> Failure.timedOut(
-                    "the rollback of stack " + steps.name() + " goes on after " + limit.toSeconds()
+                    "the rollback of stack " + steps.name() + " is still in progress after " + limit.toSeconds()
                             + " s; see 'osmia status'"));
         }
     }
 
     private Failure takenBack(Deployment deployment) {
         if (deployment.getState() == State.ROLLBACK_FAILED) {
-            return Failure.notUpdated("stack " + steps.name() + " has its former specs, but " + deployment.getReason());
+            return Failure.notUpdated("stack " + steps.name() + " was rolled back, but " + deployment.getReason());
         }
-        return Failure.notUpdated("the deployment of stack " + steps.name() + " was taken back"
+        return Failure.notUpdated("the deployment of stack " + steps.name() + " was rolled back"
                 + Stream.of(deployment.getReason(), DeploymentCatalog.notDowngradedText(deployment))
                         .filter(text -> !text.isEmpty()).map("; "::concat).collect(Collectors.joining()));
     }

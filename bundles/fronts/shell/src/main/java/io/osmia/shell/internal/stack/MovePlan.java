@@ -152,7 +152,7 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
                 && NamedVolumes.anyWritten(spec.getTask(), true)
                 && VolumePolicy.of(spec, List::of) != VolumePolicy.DISPOSABLE) {
             throw refusal("service " + service.getName() + " would start on " + targets.getFirst()
-                    + ", but its container's data are on " + dataNodes.getFirst()
+                    + ", but its container's data is on " + dataNodes.getFirst()
                     + "; check its constraints, and 'osmia volume local'");
         }
     }

@@ -90,7 +90,7 @@ final class MovedTags {
             }
         });
         if (!services.isEmpty()) {
-            steps.warn("the tag " + tag + " has moved, but the image of " + String.join(", ", services)
+            steps.warn("the tag " + tag + " has a newer image, but the image of " + String.join(", ", services)
                     + " stays as it is; deploy the new one with --pull always");
         }
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 final class ProgramOptions {
 
     @Option(names = {"-i",
-        "--interactive"}, fallbackValue = "true", description = "Pass standard input on (default), unless --interactive=false.")
+        "--interactive"}, fallbackValue = "true", description = "Forward standard input (default), unless --interactive=false.")
     private @Nullable Boolean interactive;
 
     @Option(names = {"-t", "--tty"}, description = "Give the program a terminal. Default if you are at one.")
@@ -27,7 +27,7 @@ final class ProgramOptions {
     private boolean noTty;
 
     @Option(names = {"-e",
-        "--env"}, paramLabel = "KEY[=VALUE]", description = "A further environment variable. Without a value: yours. Repeatable.")
+        "--env"}, paramLabel = "KEY[=VALUE]", description = "Set an environment variable. Without a value: the value in your environment. Repeatable.")
     private List<String> env = new ArrayList<>();
 
     @Option(names = {"-w",

@@ -13,17 +13,17 @@ final class RolloutOptions {
     @Option(names = "--no-atomic", description = "Do not roll back if a service fails.")
     private boolean noAtomic;
 
-    @Option(names = "--atomic", description = "Roll all back if a service fails, whatever the failure actions in the files. Implies --wait.")
+    @Option(names = "--atomic", description = "Roll back the whole stack if a service fails, regardless of the failure actions in the files. Implies --wait.")
     private boolean atomic;
 
-    @Option(names = "--wait", description = "Also wait for an observation that a label states, and for the services that this command does not change.")
+    @Option(names = "--wait", description = "Also wait for the observation period (osmia.update.observe) to end, and for the services that this command does not change.")
     private boolean wait;
 
     @Option(names = {"-d",
-        "--detach"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Do not wait until the services are ready. The cluster still rolls back.")
+        "--detach"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Do not wait until the services are ready. A failed deployment is still rolled back.")
     private @Nullable Boolean detach;
 
-    @Option(names = "--timeout", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "The time in which all services have to be ready. Default: 10m for each further task; 5m in all if the deployment is not atomic.")
+    @Option(names = "--timeout", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "The time in which all services have to be ready. Default: 10m for each next task to become ready; 5m in total if the deployment is not atomic.")
     private @Nullable Duration timeout;
 
     /** Validates the flags; call it before changing anything. */

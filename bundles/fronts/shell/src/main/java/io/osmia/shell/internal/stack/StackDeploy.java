@@ -52,19 +52,19 @@ final class StackDeploy extends SessionCommand {
     @Option(names = "--prune", description = "Remove services of the stack that the files do not have.")
     private boolean prune;
 
-    @Option(names = "--remove-orphans", description = "As --prune, but services of inactive profiles stay.")
+    @Option(names = "--remove-orphans", description = "Like --prune, but keep the services of inactive profiles.")
     private boolean removeOrphans;
 
-    @Option(names = "--take-over", description = "Replace the stack although it belongs to another folder with another .env.")
+    @Option(names = "--take-over", description = "Replace the stack even if it was deployed from another folder with a different .env.")
     private boolean takeOver;
 
-    @Option(names = "--allow-other-data", description = "Let a service start on another volume or folder than it has now.")
+    @Option(names = "--allow-other-data", description = "Allow a service to switch to a different volume or bind mount.")
     private boolean allowOtherData;
 
     @Mixin
     private final ImageOptions imageOptions = new ImageOptions();
 
-    @Option(names = {"-q", "--quiet"}, description = "No progress of builds and of services.")
+    @Option(names = {"-q", "--quiet"}, description = "Do not show the progress of builds and services.")
     private boolean quiet;
 
     @Mixin

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "down", description = "Remove the stack of a Compose project, or some of its services. Volumes stay.")
+@Command(name = "down", description = "Remove the stack of a Compose project, or some of its services. Volumes are kept.")
 final class StackDown extends SessionCommand {
 
     private static final String AGAIN = "run the command again";
@@ -30,7 +30,7 @@ final class StackDown extends SessionCommand {
     @Mixin
     private final ProjectOptions.WithShortFile project = new ProjectOptions.WithShortFile();
 
-    @Option(names = "--remove-orphans", description = "No effect: services that have left the files are always removed with their stack.")
+    @Option(names = "--remove-orphans", description = "No effect: services that are no longer in the files are always removed with their stack.")
     boolean removeOrphans;
 
     @Option(names = "--wait", description = "Wait until the tasks have stopped. Default unless you name stacks.")

@@ -27,7 +27,7 @@ final class StackExec extends SessionCommand {
     @Mixin
     private final ProjectOptions.WithShortFile project = new ProjectOptions.WithShortFile();
 
-    @Option(names = "--index", paramLabel = "N", description = "The replica. Default: the first that runs.")
+    @Option(names = "--index", paramLabel = "N", description = "Number of the replica. Default: the first running one.")
     private long index;
 
     StackExec(NodeConnection session) {

@@ -7,7 +7,7 @@ import io.osmia.stack.Stacks;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "export", description = "Print a running stack as a Compose file. Its secrets are external there.")
+@Command(name = "export", description = "Print a running stack as a Compose file. Its secrets are declared as external.")
 final class StackExport extends SessionCommand {
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack.")

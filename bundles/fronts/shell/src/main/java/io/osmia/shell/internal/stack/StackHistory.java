@@ -148,7 +148,7 @@ final class StackHistory extends SessionCommand {
 
     private void printDetails(StackRevision revision) {
         String subject =
-                isRollback(revision) ? "the deployment that was taken back" : "revision " + revision.getNumber();
+                isRollback(revision) ? "the deployment that was rolled back" : "revision " + revision.getNumber();
         deployment(revision).ifPresent(deployment -> {
             printList("Warnings of " + subject + ":", deployment.getWarningsList());
             printList("Last output of the failed task of " + deployment.getFailure().getService() + ":",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "logs", description = "Show what the tasks of a stack print.")
+@Command(name = "logs", description = "Show the logs of a stack.")
 final class StackLogs extends SessionCommand {
 
     @Parameters(paramLabel = "STACK|SERVICE", arity = "0..*", description = "A stack, or services of the Compose project in this folder. Default: all of that project.")

@@ -30,7 +30,7 @@ final class StackPull extends SessionCommand {
     @Mixin
     private final ProjectOptions.WithShortFile project = new ProjectOptions.WithShortFile();
 
-    @Option(names = "--include-deps", description = "Also the images of the services that they depend on.")
+    @Option(names = "--include-deps", description = "Also pull the images of the services that they depend on.")
     private boolean dependencies;
 
     @Option(names = {"-q", "--quiet"}, description = "Print only failures.")

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rm", description = "Remove the services, secrets, configs and networks of stacks. Volumes stay.")
+@Command(name = "rm", description = "Remove the services, secrets, configs and networks of stacks. Volumes are kept.")
 final class StackRm extends SessionCommand {
 
     @Parameters(paramLabel = "STACK", arity = "1..*", description = "Names of the stacks.")

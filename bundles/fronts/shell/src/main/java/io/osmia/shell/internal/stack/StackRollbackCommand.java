@@ -14,13 +14,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rollback", description = "Take all services of a stack back to its last revision that ran.")
+@Command(name = "rollback", description = "Roll a stack back to its last working revision.")
 final class StackRollbackCommand extends SessionCommand {
 
     @Parameters(paramLabel = "STACK", description = "Name of the stack.")
     private String name = "";
 
-    @Option(names = "--to", paramLabel = "REVISION", description = "Go to this revision of 'osmia stack history' instead.")
+    @Option(names = "--to", paramLabel = "REVISION", description = "Roll back to this revision of 'osmia stack history' instead.")
     private @Nullable Long revision;
 
     @Mixin
@@ -47,7 +47,7 @@ final class StackRollbackCommand extends SessionCommand {
             return;
         }
         steps.rollBack(steps.prepare(() -> history.keepingStack(preparation.get(), target)), target);
-        session.out().println("stack " + name + " has the specs of revision " + target);
+        session.out().println("stack " + name + " is at revision " + target);
         session.out().flush();
         if (wait.isAsked()) {
             StackWait.await(session, steps.services(), service -> wait.waitFor(session, service).expectRollback(),

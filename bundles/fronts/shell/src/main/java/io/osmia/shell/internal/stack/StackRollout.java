@@ -33,10 +33,10 @@ record StackRollout(StackRun steps, Stack stack, StackChanges changes, RolloutOp
             waits.timeout().map(Times::of).ifPresent(settings.setAtomic(true)::setTimeout);
         } else if (waits.detaches() && waits.timeout().isPresent()) {
             throw Failure
-                    .usage("--timeout has no effect with --detach, because a changed service states a failure action"
-                            + " that is not rollback; leave it out, or add --atomic");
+                    .usage("--timeout has no effect with --detach, because a changed service sets a failure action"
+                            + " other than rollback; leave it out, or add --atomic");
         }
-        String remedy = "deploy again to make them";
+        String remedy = "deploy again to apply them";
         Optional<Deployment> submitted = waits.statesAtomic() ? steps.deploy(changes, settings, remedy)
                 : steps.deployAnyway(changes, settings, remedy);
         if (submitted.isEmpty() && settings.getAtomic() && !changed().isEmpty()) {

@@ -100,7 +100,7 @@ record StackRun(NodeConnection session, String name) {
         deploy(changes,
                 SubmitDeploymentRequest.newBuilder().setSource("rollback to revision " + revision)
                         .setAllowOtherData(true),
-                "'osmia stack rollback " + name + " --to " + revision + "' makes them");
+                "'osmia stack rollback " + name + " --to " + revision + "' applies them");
     }
 
     static void print(NodeConnection session, StackChange change) {

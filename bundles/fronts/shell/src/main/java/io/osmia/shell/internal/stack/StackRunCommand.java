@@ -41,13 +41,13 @@ final class StackRunCommand extends SessionCommand {
     /** Leaves room for the suffix within the 63 characters of a name. */
     private static final int LONGEST_PREFIX = 50;
 
-    @Option(names = "--rm", description = "Remove the job when the program has ended.")
+    @Option(names = "--rm", description = "Remove the job when the program exits.")
     private boolean remove;
 
-    @Option(names = "--no-deps", description = "Neither start nor await the services that it depends on.")
+    @Option(names = "--no-deps", description = "Do not start or wait for the services that it depends on.")
     private boolean noDependencies;
 
-    @Option(names = "--entrypoint", paramLabel = "COMMAND", description = "In place of that of the service or the image.")
+    @Option(names = "--entrypoint", paramLabel = "COMMAND", description = "Override the entrypoint of the service or the image.")
     private @Nullable String entrypoint;
 
     @Mixin
@@ -59,7 +59,7 @@ final class StackRunCommand extends SessionCommand {
     @Mixin
     private final ImageOptions images = new ImageOptions();
 
-    @Option(names = {"-q", "--quiet"}, description = "No progress of builds and dependencies.")
+    @Option(names = {"-q", "--quiet"}, description = "Do not show the progress of builds and dependencies.")
     private boolean quiet;
 
     @Option(names = "--timeout", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "How long to wait for the start. Default: 5m.")
@@ -122,7 +122,8 @@ final class StackRunCommand extends SessionCommand {
         String name = service.getAnnotations().getName();
         if (ExecutorNeed.of(service.getTask()).hostProcess()) {
             throw Failure.refused(
-                    "service " + name + " runs no container; use 'osmia stack exec', or 'osmia run osmia/host'");
+                    "service " + name
+                            + " does not run in a container; use 'osmia stack exec', or 'osmia run osmia/host'");
         }
         ServiceSpec.Builder job = OneOffJobs.of(service, name.substring(0, Math.min(name.length(), LONGEST_PREFIX))
                 + "-run-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt()));

@@ -39,7 +39,7 @@ final class StackStart extends SessionCommand {
     @Mixin
     private final ProjectOptions.WithShortFile project = new ProjectOptions.WithShortFile();
 
-    @Option(names = "--wait", description = "Also watch the running tasks for the monitor period of updates.")
+    @Option(names = "--wait", description = "Also monitor the running tasks for the monitor period of updates.")
     private boolean watches;
 
     @Option(names = "--timeout", paramLabel = "TIME", converter = WaitOptions.Time.class, description = "How long to wait for the tasks. Default: 5m.")

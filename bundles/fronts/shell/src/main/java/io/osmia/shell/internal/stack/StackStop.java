@@ -54,7 +54,8 @@ final class StackStop extends SessionCommand {
                 if (spec.hasReplicated() || spec.hasGlobal()) {
                     stopping.add(name);
                 } else if (session.client().services().handle(name).tasks().stream().anyMatch(TaskFacts::isAlive)) {
-                    steps.warn("job " + name + " runs to its end; 'osmia service rm " + name + "' stops it");
+                    steps.warn("job " + name + " keeps running until it completes; 'osmia service rm " + name
+                            + "' stops it");
                 }
             }
             steps.awaitStop(stopping::contains, end);

@@ -76,6 +76,6 @@ final class RunningProgram implements ClientResponseObserver<ExecInput, ExecOutp
     public void onCompleted() {
         input().gone();
         exit.completeExceptionally(
-                Status.INTERNAL.withDescription("the node did not say how the program ended").asException());
+                Status.INTERNAL.withDescription("the node did not report how the program ended").asException());
     }
 }

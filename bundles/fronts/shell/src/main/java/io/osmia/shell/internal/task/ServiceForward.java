@@ -27,17 +27,17 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "forward", description = "Open a TCP port on this machine's loopback that leads to a task, until Ctrl-C.", footer = {
+@Command(name = "forward", description = "Forward a local TCP port to a task, until Ctrl-C.", footer = {
     "",
     "As in: osmia service forward primary.db 15432:5432"})
 public final class ServiceForward extends SessionCommand {
 
     public static final Entry ENTRY = Entry.command("forward", ServiceForward::new);
 
-    @Parameters(index = "0", paramLabel = "SERVICE", description = "A service, SERVICE.SLOT, ROLE.SERVICE, or the id of a task. Each connection looks it up anew.")
+    @Parameters(index = "0", paramLabel = "SERVICE", description = "A service, SERVICE.SLOT, ROLE.SERVICE, or the id of a task. Each connection resolves it again.")
     private String target = "";
 
-    @Parameters(index = "1", paramLabel = "[LOCAL:]PORT", description = "The port of the task, and the one on this machine if it differs; 0 takes a free one.")
+    @Parameters(index = "1", paramLabel = "[LOCAL:]PORT", description = "The port of the task, and the one on this machine if it differs; 0 picks a free one.")
     private String ports = "";
 
     private ServiceForward(NodeConnection session) {
@@ -50,11 +50,12 @@ public final class ServiceForward extends SessionCommand {
                 ports.matches("(\\d{1,5}:)?[1-9]\\d{0,4}") ? Stream.of(ports.split(":")).map(Integer::valueOf).toList()
                         : List.of();
         if (numbers.isEmpty() || Collections.max(numbers) > HostPort.GREATEST_PORT) {
-            throw Failure.usage("'" + ports + "' is no TCP port; write it as 5432, or with a local port as 15432:5432");
+            throw Failure
+                    .usage("'" + ports + "' is not a TCP port; write it as 5432, or with a local port as 15432:5432");
         }
         var _ = task(); // a wrong name fails the command, and not only its connections
         try (LoopbackPort port = listen(numbers.getFirst(), numbers.getLast())) {
-            session.out().println(port.address() + " leads to port " + numbers.getLast() + " of " + target);
+            session.out().println(port.address() + " forwards to port " + numbers.getLast() + " of " + target);
             port.serve(session, client -> {
                 ExecStart start = ExecStart.newBuilder().setTaskId(task().getId()).setPort(numbers.getLast())
                         .setStdin(true).setHalfClose(true).build();
@@ -68,7 +69,7 @@ public final class ServiceForward extends SessionCommand {
             return new LoopbackPort(local);
         } catch (IOException e) {
             throw Failure.refused("port " + local + " of this machine cannot be opened (" + e.getMessage() + "); 0:"
-                    + remote + " takes a free one");
+                    + remote + " picks a free one");
         }
     }
 

@@ -8,7 +8,7 @@ public final class TaskCommands {
 
     public static final Entry GROUP = Entry.group(
             "task",
-            "Look at tasks.",
+            "List, inspect and debug tasks.",
             List.of(
                     Entry.command("ls", TaskLs::new).calling("Tasks/ListTaskConditions"),
                     Entry.command("inspect", TaskInspect::new).calling("Control/GetTask"),

@@ -13,18 +13,18 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 @Command(name = "exec", description = "Run a program in the environment of a running task.", footer = {"",
-    "Flags come before the task; what follows it belongs to the program. The exit code is that of the program.",
+    "Flags come before the task; everything after it is passed to the program. The exit code is that of the program.",
     "As in: osmia task exec -it web.1 sh"})
 final class TaskExecCommand implements Callable<Integer> {
 
-    @Option(names = {"-i", "--interactive"}, description = "Pass standard input on to the program.")
+    @Option(names = {"-i", "--interactive"}, description = "Forward standard input to the program.")
     private boolean interactive;
 
     @Option(names = {"-t", "--tty"}, description = "Give the program a terminal, if its executor has one.")
     private boolean tty;
 
     @Option(names = {"-e",
-        "--env"}, paramLabel = "NAME=VALUE", description = "A further environment variable. May be given several times.")
+        "--env"}, paramLabel = "NAME=VALUE", description = "Set an environment variable. Repeatable.")
     private List<String> env = new ArrayList<>();
 
     @Option(names = {"-w",
@@ -34,7 +34,7 @@ final class TaskExecCommand implements Callable<Integer> {
     @Option(names = {"-u", "--user"}, paramLabel = "USER", description = "User. Default: that of the task.")
     private String user = "";
 
-    @Parameters(index = "0", paramLabel = "TASK", description = "Id, start of an id, service.slot, or a service with one task.")
+    @Parameters(index = "0", paramLabel = "TASK", description = "ID, ID prefix, SERVICE.SLOT, or a service with one task.")
     private String task = "";
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")

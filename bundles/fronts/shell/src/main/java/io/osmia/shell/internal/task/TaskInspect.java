@@ -23,13 +23,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "inspect", description = "Show all about a task, and the other tasks of its slot.")
+@Command(name = "inspect", description = "Show details of a task, and the other tasks of its slot.")
 final class TaskInspect extends InspectCommand<Task> {
 
-    @Parameters(paramLabel = "TASK", description = "Id, start of an id, service.slot, or a service with one task.")
+    @Parameters(paramLabel = "TASK", description = "ID, ID prefix, SERVICE.SLOT, or a service with one task.")
     private String task = "";
 
-    @Option(names = {"-a", "--all"}, description = "Also tasks of the slot that are not meant to run any more.")
+    @Option(names = {"-a", "--all"}, description = "Include the stopped and replaced tasks of the slot.")
     private boolean all;
 
     private final TaskReader reader;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "rm", description = "Remove tasks.")
 final class TaskRm extends SessionCommand {
 
-    @Parameters(paramLabel = "TASK", arity = "1..*", description = "Ids, starts of ids, or service.slot.")
+    @Parameters(paramLabel = "TASK", arity = "1..*", description = "IDs, ID prefixes, or SERVICE.SLOT.")
     private List<String> tasks = new ArrayList<>();
 
     @Mixin

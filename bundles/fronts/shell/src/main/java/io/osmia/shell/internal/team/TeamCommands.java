@@ -10,13 +10,15 @@ import java.util.List;
 /** {@code osmia team}. */
 public final class TeamCommands {
 
-    public static final Entry GROUP = Entry.group("team", "Let people and programs deploy their own stacks.", List.of(
-            Entry.described("create", "Create a team.", session -> new TeamSet(session, true)).calling("Teams/SetTeam"),
-            Entry.described("update", "Change a team. A flag replaces its list, and '' empties it.",
-                    session -> new TeamSet(session, false)).calling("Teams/SetTeam"),
-            Entry.command("ls", TeamLs::new).calling("Teams/ListTeams"),
-            Entry.command("inspect", TeamInspect::new).calling("Teams/ListTeams"),
-            Entry.command("rm", TeamRm::new).calling("Teams/RemoveTeam")));
+    public static final Entry GROUP = Entry.group("team",
+            "Manage teams, which let people and programs deploy their own stacks.", List.of(
+                    Entry.described("create", "Create a team.", session -> new TeamSet(session, true))
+                            .calling("Teams/SetTeam"),
+                    Entry.described("update", "Change a team. Each flag replaces the whole list, and '' clears it.",
+                            session -> new TeamSet(session, false)).calling("Teams/SetTeam"),
+                    Entry.command("ls", TeamLs::new).calling("Teams/ListTeams"),
+                    Entry.command("inspect", TeamInspect::new).calling("Teams/ListTeams"),
+                    Entry.command("rm", TeamRm::new).calling("Teams/RemoveTeam")));
 
     private TeamCommands() {}
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "ls", description = "List teams, with their use and their quota.")
+@Command(name = "ls", description = "List teams, with their resource usage and their quota.")
 final class TeamLs extends SessionCommand {
 
     @Option(names = {"-q", "--quiet"}, description = "Only names.")

@@ -39,22 +39,22 @@ final class TeamSet extends SessionCommand {
     @Option(names = "--stacks", paramLabel = "PATTERN", split = ",", description = "The team's stacks; a name may end with *. Default: the team's name.")
     private @Nullable List<String> stacks;
 
-    @Option(names = "--hosts", paramLabel = "PATTERN", split = ",", description = "Host names for its routes, such as *.shop.example.org.")
+    @Option(names = "--hosts", paramLabel = "PATTERN", split = ",", description = "Host names for the team's routes, such as *.shop.example.org.")
     private @Nullable List<String> hosts;
 
-    @Option(names = "--folders", paramLabel = "DIR", split = ",", description = "Folders of the nodes that it may mount.")
+    @Option(names = "--folders", paramLabel = "DIR", split = ",", description = "Folders of the nodes that the team may mount.")
     private @Nullable List<String> folders;
 
-    @Option(names = "--ports", paramLabel = "PORTS", split = ",", description = "Ports that it may publish, such as 8000-8099.")
+    @Option(names = "--ports", paramLabel = "PORTS", split = ",", description = "Ports that the team may publish, such as 8000-8099.")
     private @Nullable List<String> ports;
 
-    @Option(names = "--networks", paramLabel = "NAME", split = ",", description = "Networks of others that it may join.")
+    @Option(names = "--networks", paramLabel = "NAME", split = ",", description = "Networks of others that the team may join.")
     private @Nullable List<String> networks;
 
-    @Option(names = "--secrets", paramLabel = "NAME", split = ",", description = "Secrets outside of its stacks that it may use.")
+    @Option(names = "--secrets", paramLabel = "NAME", split = ",", description = "Secrets outside of its stacks that the team may use.")
     private @Nullable List<String> secrets;
 
-    @Option(names = "--configs", paramLabel = "NAME", split = ",", description = "Configs outside of its stacks that it may use.")
+    @Option(names = "--configs", paramLabel = "NAME", split = ",", description = "Configs outside of its stacks that the team may use.")
     private @Nullable List<String> configs;
 
     @Option(names = "--cpu", paramLabel = "CORES", description = "Quota of CPUs. 0: no limit.")
@@ -66,7 +66,7 @@ final class TeamSet extends SessionCommand {
     @Option(names = "--tasks", paramLabel = "N", description = "Quota of tasks. 0: no limit.")
     private @Nullable Long tasks;
 
-    @Option(names = "--max-priority", paramLabel = "N", description = "Highest priority of its services. Default: 0.")
+    @Option(names = "--max-priority", paramLabel = "N", description = "Highest priority of the team's services. Default: 0.")
     private @Nullable Integer maxPriority;
 
     TeamSet(NodeConnection session, boolean creates) {
@@ -98,7 +98,7 @@ final class TeamSet extends SessionCommand {
                 now.getStacksList().stream().filter(stack -> !stored.getStacksList().contains(stack)).toList();
         if (!gained.isEmpty()) {
             Words.print(session.err(), "", VisibleText.line("osmia: the team now owns the existing stacks "
-                    + String.join(", ", gained) + ", with all that their tasks may do"));
+                    + String.join(", ", gained) + ", including all privileges of their tasks"));
         }
         reportShared("secret", team.getSecretsList(), now.getTeam().getSecretsList(), now);
         reportShared("config", team.getConfigsList(), now.getTeam().getConfigsList(), now);

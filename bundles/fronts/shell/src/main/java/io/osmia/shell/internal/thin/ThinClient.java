@@ -110,7 +110,8 @@ public final class ThinClient {
                 return OptionalInt.empty();
             }
             err.println(
-                    "osmia: the node at " + control + " has ended the connection; the command may have had its effect");
+                    "osmia: the node at " + control
+                            + " closed the connection; the command may or may not have taken effect");
             return OptionalInt.of(ExitCode.UNREACHABLE);
         }
     }

@@ -22,7 +22,7 @@ public final class NodeFlags {
                         + MachineCommands.NODES.children().stream().map(Entry::name).collect(Collectors.joining(", "))
                         + ".", "")
                 .footer("", """
-                        A new node founds a cluster, or joins the one that --join-addr and a join token name; the token says \
+                        A new node initializes a cluster, or joins the one that --join-addr and a join token name; the token says \
                         whether it becomes a worker or a manager. A node that has joined needs neither to start again.
                         The state directory defaults to /var/lib/osmia for root, otherwise to
                         $XDG_STATE_HOME/osmia or ~/.local/state/osmia.

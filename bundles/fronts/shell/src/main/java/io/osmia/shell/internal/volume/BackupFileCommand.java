@@ -78,10 +78,10 @@ abstract class BackupFileCommand extends SessionCommand {
         }
     }
 
-    @Parameters(index = "0", paramLabel = "SERVICE.SLOT", description = "Such as db.1, also of a removed service.")
+    @Parameters(index = "0", paramLabel = "SERVICE.SLOT", description = "A replica, such as db.1; its service may have been removed.")
     private String name = "";
 
-    @Option(names = "--from", paramLabel = "BACKUP", description = "Id of the backup, or its start. Default: the newest of this cluster.")
+    @Option(names = "--from", paramLabel = "BACKUP", description = "ID or ID prefix of the backup. Default: the newest backup of this cluster.")
     private String backup = "";
 
     private BackupFileCommand(NodeConnection session) {

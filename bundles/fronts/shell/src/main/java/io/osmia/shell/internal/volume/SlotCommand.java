@@ -32,10 +32,10 @@ abstract class SlotCommand extends SessionCommand {
 
     @Command(name = "move", description = "Move a task to another node or engine with its local volumes.")
     static final class Move extends SlotCommand {
-        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The target. Default: a node that fits.")
+        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The target node. Default: a node that fits.")
         private String node = "";
 
-        @Option(names = "--overwrite", description = "Replace the files that these volumes have on that node; they stay until 'volume discard'.")
+        @Option(names = "--overwrite", description = "Overwrite existing files of these volumes on the target node; the old files are kept until 'volume discard'.")
         private boolean overwrite;
 
         @Mixin
@@ -52,7 +52,7 @@ abstract class SlotCommand extends SessionCommand {
         }
     }
 
-    @Command(name = "discard", description = "Delete the copies that moves and restores have left.")
+    @Command(name = "discard", description = "Delete the stale copies that moves and restores have left behind.")
     static final class Discard extends SlotCommand {
 
         Discard(NodeConnection session) {
@@ -62,17 +62,17 @@ abstract class SlotCommand extends SessionCommand {
         @Override
         protected void run() {
             List<String> left = session.localVolumes().discardVolumes(request("").build()).getFormerNodeIdsList();
-            print(left.isEmpty() ? "has no stale copies any more"
+            print(left.isEmpty() ? "has no stale copies left"
                     : "still has stale copies on "
                             + String.join(", ", left.stream().map(NodeNames.ask(session)::get).toList())
                             + "; delete the bind mounts there yourself, and repeat this");
         }
     }
 
-    @Command(name = "release", description = "Choose the copy on which a task goes on, or let it start without its data.")
+    @Command(name = "release", description = "Choose which copy of its volumes a task uses, or let it start without its data.")
     static final class Release extends SlotCommand {
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "Start on the files that this node has.")
+        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "Use the copy on this node.")
         private String node = "";
 
         Release(NodeConnection session) {
@@ -82,13 +82,13 @@ abstract class SlotCommand extends SessionCommand {
         @Override
         protected void run() {
             SlotVolumes slot = session.localVolumes().releaseVolumes(request(node).build());
-            print(slot.getNodeId().isEmpty() ? "is released; its former node keeps the files"
-                    : "is released, and goes on with whatever files it finds on "
+            print(slot.getNodeId().isEmpty() ? "is released; its previous node keeps the files"
+                    : "is released, and continues with the files that are on "
                             + NodeNames.ask(session).get(slot.getNodeId()));
         }
     }
 
-    @Command(name = "return", description = "Bring a task back to its data, or cancel a move, backup or restore.")
+    @Command(name = "return", description = "Move a task back to the node that has its data, or cancel a move, backup or restore.")
     static final class Return extends SlotCommand {
 
         Return(NodeConnection session) {
@@ -102,10 +102,10 @@ abstract class SlotCommand extends SessionCommand {
         }
     }
 
-    @Command(name = "backup", description = "Save the local volumes of a task or a stack now. Its writers pause for a moment.")
+    @Command(name = "backup", description = "Back up the local volumes of a task or a stack now. Tasks that write to them are paused briefly.")
     static final class Backup extends SlotCommand {
 
-        @Option(names = "--accept", description = "The data are right, although they have shrunk or begun anew; older backups may go.")
+        @Option(names = "--accept", description = "Accept the backup although the data has shrunk or started empty; older backups may then be deleted.")
         private boolean accept;
 
         @Mixin
@@ -121,13 +121,13 @@ abstract class SlotCommand extends SessionCommand {
             for (SlotVolumes slot : operations
                     .awaitRun(session.localVolumes().backUpVolumes(
                             slotOrStack("").setAccept(accept).setAllowUnavailable(override.isAsked()).build()))) {
-                operations.print(slot, "is saved as backup " + backupId(slot.getOperation()));
+                operations.print(slot, "is backed up as " + backupId(slot.getOperation()));
                 session.out().flush();
                 method(slot)
                         .ifPresent(text -> session.err().println(VisibleText.line(operations.name(slot) + " " + text)));
                 if (!slot.getBackupDoubt().isEmpty()) {
                     session.err().println(VisibleText.line("osmia: the backup is suspect: " + slot.getBackupDoubt()
-                            + (accept ? "" : "; if the data are right, repeat this with --accept")));
+                            + (accept ? "" : "; if the data is correct, repeat this with --accept")));
                 }
             }
         }
@@ -144,27 +144,27 @@ abstract class SlotCommand extends SessionCommand {
                         .filter(_ -> backup.getPauseMillis() > 0);
             }
             return Optional.of((!slot.getBackupStoppedFor().isEmpty() || backup.getInconsistentVolumesCount() == 0
-                    ? "was stopped meanwhile"
+                    ? "was stopped during the backup"
                     : "has a good dump, but its other files are not consistent")
                     + ", since it could not be paused: " + backup.getUnpaused());
         }
     }
 
-    @Command(name = "restore", description = "Start a task or a stack on the files of a backup.")
+    @Command(name = "restore", description = "Restore the local volumes of a task or a stack from a backup.")
     static final class Restore extends SlotCommand {
-        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The target. Default: the task's node, or else one that fits.")
+        @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "The target node. Default: the task's node, or else one that fits.")
         private String node = "";
 
-        @Option(names = "--overwrite", description = "Replace the files that these volumes have on that node; they stay until 'volume discard'.")
+        @Option(names = "--overwrite", description = "Overwrite existing files of these volumes on the target node; the old files are kept until 'volume discard'.")
         private boolean overwrite;
 
-        @Option(names = "--from", paramLabel = "BACKUP", description = "Id of the backup, or its start. Default: the newest of this cluster.")
+        @Option(names = "--from", paramLabel = "BACKUP", description = "ID or ID prefix of the backup. Default: the newest backup of this cluster.")
         private String backup = "";
 
-        @Option(names = "--into", paramLabel = "SERVICE.SLOT", description = "Fill this other slot, such as one of staging. Volumes are matched by their paths in the containers.")
+        @Option(names = "--into", paramLabel = "SERVICE.SLOT", description = "Restore into this other replica, such as one of a staging stack. Volumes are matched by their paths in the containers.")
         private String into = "";
 
-        @Option(names = "--empty", paramLabel = "VOLUME", description = "Restore no backup, but start the task with this volume empty, to load a dump.")
+        @Option(names = "--empty", paramLabel = "VOLUME", description = "Instead of restoring a backup, start the task with this volume empty, to load a dump.")
         private String empty = "";
 
         Restore(NodeConnection session) {
@@ -192,7 +192,7 @@ abstract class SlotCommand extends SessionCommand {
                 }
                 if (slot.getAwaitsDump()) {
                     operations.print(slot,
-                            "stays stopped: its files were saved while they changed, and may be damaged");
+                            "stays stopped: its files were backed up while they changed, and may be damaged");
                     dumpSteps(slot, operations.name(slot)).lines()
                             .forEach(line -> session.out().println(VisibleText.line(line)));
                 } else if (slot.getStopped()) {
@@ -216,7 +216,7 @@ abstract class SlotCommand extends SessionCommand {
 
     private static final Pattern SLOT = Pattern.compile("(.+)\\.([0-9]{1,18})");
 
-    @Parameters(index = "0", paramLabel = "SERVICE.SLOT", description = "Such as db.1. A backup and a restore also take the name of a stack.")
+    @Parameters(index = "0", paramLabel = "SERVICE.SLOT", description = "A replica, such as db.1. A backup and a restore also take the name of a stack.")
     private String name = "";
 
     private SlotCommand(NodeConnection session) {

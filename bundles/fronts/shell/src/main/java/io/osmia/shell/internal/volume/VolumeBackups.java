@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "backups", description = "List the backups of local volumes, the oldest first.")
 final class VolumeBackups extends SessionCommand {
 
-    @Parameters(paramLabel = "SERVICE", arity = "0..1", description = "Name of a stack, a service or a slot, also of a removed one.")
+    @Parameters(paramLabel = "SERVICE", arity = "0..1", description = "Name of a stack, a service or a replica, even a removed one.")
     private String name = "";
 
     @Mixin

@@ -54,22 +54,22 @@ final class VolumeCreate extends SessionCommand {
     @Option(names = {"-d", "--driver"}, paramLabel = "NAME", required = true, description = "Storage driver.")
     private String driver = "";
 
-    @Option(names = {"-o", "--opt"}, paramLabel = "KEY=VALUE", description = "Option of the driver. Repeatable.")
+    @Option(names = {"-o", "--opt"}, paramLabel = "KEY=VALUE", description = "Option of the volume driver. Repeatable.")
     private List<String> options = new ArrayList<>();
 
     @Option(names = "--secret", paramLabel = "KEY=SECRET", description = "Secret that the driver needs. Repeatable.")
     private List<String> secrets = new ArrayList<>();
 
-    @Option(names = "--group", paramLabel = "NAME", description = "Tasks can ask for any volume of a group.")
+    @Option(names = "--group", paramLabel = "NAME", description = "Volume group. A task can request any volume of a group.")
     private String group = "";
 
     @Option(names = "--scope", paramLabel = "single|multi", description = "Whether tasks on several nodes may use the volume. Default: single.")
     private Scope scope = Scope.SINGLE;
 
-    @Option(names = "--sharing", paramLabel = "none|readonly|onewriter|all", description = "Which tasks may use it at a time: one, any that only read, one that writes and others that read, or any. Default: none.")
+    @Option(names = "--sharing", paramLabel = "none|readonly|onewriter|all", description = "Sharing mode: one task, any number of readers, one writer with readers, or any number of writers. Default: none.")
     private Sharing sharing = Sharing.NONE;
 
-    @Option(names = "--type", paramLabel = "mount|block", description = "Default and only choice: mount, a folder.")
+    @Option(names = "--type", paramLabel = "mount|block", description = "Access type. Only mount, a file system, is supported.")
     private Type type = Type.MOUNT;
 
     @Option(names = "--fs-type", paramLabel = "TYPE", description = "File system, such as ext4 or xfs. Default: the driver's.")

@@ -20,10 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "inspect", description = "Show all about volumes, and the nodes that have them.")
+@Command(name = "inspect", description = "Show details of volumes, and the nodes that have them.")
 final class VolumeInspect extends SessionCommand {
 
-    @Parameters(paramLabel = "VOLUME", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "VOLUME", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> volumes = new ArrayList<>();
 
     @Mixin

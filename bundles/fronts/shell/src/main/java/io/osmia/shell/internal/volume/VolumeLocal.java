@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "local", description = "List the slots with local volumes, and where their data are.")
+@Command(name = "local", description = "List the replicas with local volumes, and the nodes that have their data.")
 final class VolumeLocal extends SessionCommand {
 
     @Mixin
@@ -82,7 +82,7 @@ final class VolumeLocal extends SessionCommand {
 
     private static String state(SlotVolumes slot, NodeNames nodes) {
         if (!slot.getLeftOnNodeId().isEmpty()) {
-            return "without its data, which are on " + nodes.get(slot.getLeftOnNodeId());
+            return "without its data, which is on " + nodes.get(slot.getLeftOnNodeId());
         }
         boolean idle = slot.getOperation().getStep() == VolumeOperation.Step.ENDED;
         if (idle && slot.getStopped()) {

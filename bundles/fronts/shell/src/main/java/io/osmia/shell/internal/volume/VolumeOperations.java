@@ -156,7 +156,7 @@ public record VolumeOperations(NodeConnection session) {
         if (!slot.getOperation().getError().isEmpty()) {
             throw Failure.refused(name + ": " + progress(slot)
                     + (slot.getNodeId().isEmpty() || slot.getOperation().getKind() == VolumeOperation.Kind.BACKUP ? ""
-                            : "; its data are on " + NodeNames.ask(session).get(slot.getNodeId())));
+                            : "; its data is on " + NodeNames.ask(session).get(slot.getNodeId())));
         }
         return slot;
     }

@@ -44,7 +44,7 @@ final class VolumeRm extends SessionCommand {
     private static final Duration USUAL_TIME = Duration.ofSeconds(2);
     private static final Duration POLL = Duration.ofMillis(100);
 
-    @Parameters(paramLabel = "VOLUME", arity = "1..*", description = "Names, ids or starts of ids.")
+    @Parameters(paramLabel = "VOLUME", arity = "1..*", description = "Names, IDs or ID prefixes.")
     private List<String> volumes = new ArrayList<>();
 
     @Option(names = {"-f",
@@ -78,7 +78,7 @@ final class VolumeRm extends SessionCommand {
             boolean adopted = found.getSpec().getAnnotations().containsLabels(VolumeKeys.ADOPT);
             output.print(session, found.getId(), given, "volume " + VolumeTexts.name(found) + (gone
                     ? " removed" + (adopted ? "; the adopted storage keeps its data" : "")
-                    : " is being removed; its driver has not confirmed it yet; --force forgets it, and leaves its data"));
+                    : " is being removed; its driver has not confirmed it yet; --force removes it from the cluster, and keeps its data"));
         });
     }
 

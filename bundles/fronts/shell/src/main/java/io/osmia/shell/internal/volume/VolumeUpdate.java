@@ -18,10 +18,10 @@ import picocli.CommandLine.Parameters;
 @Command(name = "update", description = "Change the availability or labels of a volume.")
 final class VolumeUpdate extends SessionCommand {
 
-    @Parameters(paramLabel = "VOLUME", description = "Name, id or the start of an id.")
+    @Parameters(paramLabel = "VOLUME", description = "Name, ID or ID prefix.")
     private String volume = "";
 
-    @Option(names = "--availability", paramLabel = "active|pause|drain", description = "Which tasks may use it: all, no new ones, none.")
+    @Option(names = "--availability", paramLabel = "active|pause|drain", description = "Availability: active for all tasks, pause for no new ones, drain for none.")
     private @Nullable Availability availability;
 
     @Mixin

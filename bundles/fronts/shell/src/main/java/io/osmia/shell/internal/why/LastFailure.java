@@ -102,7 +102,7 @@ record LastFailure(NodeConnection session, NodeNames nodes, List<Task> slot) {
 
         @Override
         public void gap(LogGap gap) {
-            missing(gap instanceof LogGap.Reported(String reason) ? reason : "its node cannot be asked");
+            missing(gap instanceof LogGap.Reported(String reason) ? reason : "its node cannot be reached");
         }
 
         void missing(String reason) {

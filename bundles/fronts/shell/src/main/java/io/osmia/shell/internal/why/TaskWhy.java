@@ -31,12 +31,12 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "why", description = "Tell why a task waits, has failed or was stopped, and how its strategies rank the nodes.")
+@Command(name = "why", description = "Explain why a task is pending, has failed or was stopped, and how its strategies rank the nodes.")
 public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     public static final Entry ENTRY = Entry.command("why", TaskWhy::new).calling("Placements/ListObjections");
 
-    @Parameters(paramLabel = "TASK", description = "Id, start of an id, service.slot, or a service with one task.")
+    @Parameters(paramLabel = "TASK", description = "ID, ID prefix, SERVICE.SLOT, or a service with one task.")
     private String given = "";
 
     private Task task = Task.getDefaultInstance();
@@ -151,6 +151,6 @@ public final class TaskWhy extends InspectCommand<ListObjectionsResponse> {
 
     private static String reasons(NodeObjections node) {
         List<String> reasons = node.getReasonsList();
-        return reasons.isEmpty() ? "nothing is known against it; see the reason above" : String.join("; ", reasons);
+        return reasons.isEmpty() ? "the node is eligible; see the reason above" : String.join("; ", reasons);
     }
 }

@@ -57,7 +57,7 @@ class PagesTest {
     void aNodeHasTheFlagsOfTheLauncher() throws IOException {
         assertThat(page("osmia-node").lines()).containsSubsequence(
                 "\\fB\\-\\-state\\-dir\\fR \\fIDIR\\fR",
-                "Directory of this node's state; short: \\-d.",
+                "Directory of this node's state; short flag: \\-d.",
                 "\\fB\\-\\-advertise\\-remote\\-api\\fR \\fIHOST:PORT\\fR",
                 "Address that other nodes use for the remote API.",
                 "\\fB\\-\\-autolock\\fR");
@@ -75,6 +75,6 @@ class PagesTest {
     void fishGetsTheSame() throws IOException {
         assertThat(Files.readAllLines(folder.resolve("fish/vendor_completions.d/osmia.fish"))).contains(
                 "complete -c osmia -n '__osmia_behind = service' -a create -d 'Create a service and print its id'",
-                "complete -c osmia -n '__osmia_behind node' -l state-dir -r -F -a '(__osmia_names)' -d 'Directory of this node\\'s state; short: -d.'");
+                "complete -c osmia -n '__osmia_behind node' -l state-dir -r -F -a '(__osmia_names)' -d 'Directory of this node\\'s state; short flag: -d.'");
     }
 }

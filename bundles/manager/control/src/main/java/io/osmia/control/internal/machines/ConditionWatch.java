@@ -26,14 +26,14 @@ final class ConditionWatch implements AutoCloseable {
 
     /** Problem: periodic work or a control loop of a node has failed five times in a row. */
     private static final String LOOP_FAILING_CODE = "loop-failing";
-    /** Problem: a node runs on although a part of it does not work. */
+    /** Problem: a node is running, but one of its components does not work. */
     private static final String DEGRADED_CODE = "node-degraded";
 
     /** Problem: a node sends heartbeats, but has missed five measurements in a row. */
     private static final String UNMEASURED_CODE = "node-unmeasured";
-    /** Problem: a node's disk is filling. */
+    /** Problem: a node's disk is running out of space. */
     private static final String DISK_LOW_CODE = "disk-low";
-    /** Problem: a node has no space or no inodes for new tasks. */
+    /** Problem: a node has no disk space or no inodes for new tasks. */
     private static final String DISK_FULL_CODE = "disk-full";
     /** Problem: a write to a node's state directory has not finished for 10 s. */
     private static final String DISK_STALLED_CODE = "disk-stalled";
@@ -41,7 +41,7 @@ final class ConditionWatch implements AutoCloseable {
     private static final String DISK_UNWRITABLE_CODE = "disk-unwritable";
     /** Problem: a node's memory is nearly used up. */
     private static final String MEMORY_LOW_CODE = "memory-low";
-    /** Problem: a node's machine lacks CPU time, memory or disk bandwidth for long, or keeps killing processes for memory. */
+    /** Problem: a node's machine is under sustained CPU, memory or I/O pressure, or keeps OOM-killing processes. */
     private static final String PRESSURE_CODE = "node-pressure";
 
     /** Problem: a node's clock differs from the leader's. */
@@ -116,11 +116,12 @@ final class ConditionWatch implements AutoCloseable {
         String cause = node.getDescription().getEngine().getLabelsOrThrow(condition.label());
         return switch (condition) {
             case DISK_LOW -> Problem.warning(DISK_LOW_CODE, "node", id, name, cause)
-                    .next("See why its images stay, or make room on the machine.", "osmia node prune --plan " + id);
+                    .next("Check why its images are not pruned, or free disk space on the node.",
+                            "osmia node prune --plan " + id);
             case DISK_FULL ->
                 Problem.critical(DISK_FULL_CODE, "node", id, name,
                         withTaskNames(cause, name) + ". The node gets no new tasks")
-                        .next("Remove what has grown, see why its images stay, or make room on the machine.",
+                        .next("Free disk space on the node, or check why its images are not pruned.",
                                 "osmia node prune --plan " + id);
             case DISK_STALLED ->
                 Problem.critical(DISK_STALLED_CODE, "node", id, name, cause + ", so the node gets no new tasks")
@@ -128,11 +129,11 @@ final class ConditionWatch implements AutoCloseable {
                                 "osmia node inspect " + id);
             case DISK_UNWRITABLE ->
                 Problem.critical(DISK_UNWRITABLE_CODE, "node", id, name, cause + ", so the node gets no new tasks")
-                        .next("Make room if the disk is full. Otherwise look for disk errors, and repair the file system.",
+                        .next("Free space if the disk is full. Otherwise look for disk errors, and repair the file system.",
                                 "journalctl -k -p err");
             case CUT_OFF -> throw new IllegalArgumentException("the dispatcher reports network-path-blocked");
             case LOOP_FAILING -> Problem.warning(LOOP_FAILING_CODE, "node", id, name, cause)
-                    .next("The log of that node has the exception. Save a report there, and restart the node.",
+                    .next("That node's log shows the exception. Save a report there, and restart the node.",
                             "osmia node report report.txt");
             case DEGRADED -> Problem.warning(DEGRADED_CODE, "node", id, name, cause)
                     .next("The log of that node has the cause.", "journalctl -u osmia -p warning");
@@ -141,7 +142,7 @@ final class ConditionWatch implements AutoCloseable {
             case MEMORY_LOW -> Problem.warning(MEMORY_LOW_CODE, "node", id, name, cause)
                     .next("See which tasks use the memory.", "osmia node top " + id);
             case PRESSURE -> Problem.warning(PRESSURE_CODE, "node", id, name, withTaskNames(cause, name))
-                    .next("Roll back, limit or move the services or other programs that load the machine.",
+                    .next("Roll back, limit or move the services or other programs that overload the machine.",
                             "osmia node top " + id);
             case CLOCK_OFF -> Problem.warning(CLOCK_OFF_CODE, "node", id, name, cause)
                     .next("Synchronize the clocks, on this machine and on the leader's.", "timedatectl set-ntp true");

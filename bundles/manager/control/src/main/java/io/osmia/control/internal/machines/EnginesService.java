@@ -162,7 +162,7 @@ public final class EnginesService extends EnginesGrpc.EnginesImplBase implements
     @Override
     public Status lost(String nodeId) {
         return NODE_FAILED.on(Status.UNAVAILABLE)
-                .withDescription(name(nodeId) + " went away during the request; see 'docker node ls'");
+                .withDescription(name(nodeId) + " disconnected during the request; see 'docker node ls'");
     }
 
     @Override

@@ -54,7 +54,7 @@ final class ImageNeeds {
         // Scaling replaces the previous spec, but a stack still rolls back to the revision before the present one.
         services.stream().flatMap(service -> SpecHistory.of(view, service).reversed().stream()
                 .limit(request.getUrgent() ? 2 : Long.MAX_VALUE))
-                .forEach(revision -> need(revision.getSpec(), "an older revision of a service has it"));
+                .forEach(revision -> need(revision.getSpec(), "an older revision of a service uses it"));
         return PulledImages.newBuilder().addAllImages(request.getImagesList().stream()
                 .gather(Gatherers.mapConcurrent(MOST_IMAGES, image -> image.toBuilder().setKept(reason(image)).build()))
                 .toList()).build();
@@ -74,7 +74,7 @@ final class ImageNeeds {
         return Stream
                 .concat(image.getNamesList().stream(), Stream.of(ImageReference.localName("sha256:" + image.getId())))
                 .flatMap(name -> Stream.ofNullable(needed.get(name))).findFirst()
-                .orElseGet(() -> isSupplied(image) ? "" : "no registry confirms to the leader that it has it");
+                .orElseGet(() -> isSupplied(image) ? "" : "the leader cannot confirm that a registry has it");
     }
 
     private boolean isSupplied(PulledImage image) {

@@ -51,7 +51,7 @@ public final class DeployerRules {
         if (scope.teams().stream()
                 .noneMatch(team -> Ownership.ownsStack(team, stack) && Ownership.ownsName(team, name))) {
             return denied(
-                    "the name of " + kind + " " + name + " is not one of your team; begin it with " + stack + "_");
+                    "the name of " + kind + " " + name + " does not belong to your team; begin it with " + stack + "_");
         }
         return switch (object) {
             case Secret secret when secret.getSpec().hasDriver() ->
@@ -61,7 +61,7 @@ public final class DeployerRules {
                 denied("the ingress network serves all teams; ask an operator to create it");
             case Volume volume when !volume.getSpec().getGroup().isEmpty()
                     && !ownsName(scope, volume.getSpec().getGroup()) ->
-                denied("the group of volume " + name + " is not one of your team; begin it with " + stack + "_");
+                denied("the group of volume " + name + " does not belong to your team; begin it with " + stack + "_");
             default -> Optional.empty();
         };
     }

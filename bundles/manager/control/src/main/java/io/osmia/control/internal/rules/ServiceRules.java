@@ -41,7 +41,8 @@ public final class ServiceRules {
                 .map(scale -> Refusal
                         .invalid("service " + spec.getAnnotations().getName() + " scales between " + scale.min()
                                 + " and " + scale.max() + " replicas, so it cannot have " + replicas
-                                + "; name no replicas, or change min and max in " + ServiceSettings.AUTOSCALE.key()));
+                                + "; leave out the number of replicas, or change min and max in "
+                                + ServiceSettings.AUTOSCALE.key()));
     }
 
     /** Rule 1.4.9; counts are unsigned on the wire and a peer may have put a negative number there. */

@@ -30,7 +30,7 @@ public final class TeamRules {
         TeamResources quota = team.getQuota();
         return Refusal.first(
                 () -> each(List.of(team.getName()), "[a-z0-9][a-z0-9_-]{0,31}",
-                        "name of a team; use at most 32 small letters, digits, - and _"),
+                        "name of a team; use at most 32 lower-case letters, digits, - and _"),
                 () -> Refusal.when(team.getStacksCount() == 0, "team " + team.getName() + " needs at least one stack"),
                 () -> each(team.getStacksList(), "[A-Za-z0-9][\\w.-]{0,62}\\*?",
                         "pattern of stacks; give a name, which may end with *"),
@@ -111,6 +111,6 @@ public final class TeamRules {
                         .map(team -> Refusal.invalid("the label " + Ownership.STACK_LABEL + " of " + kind + " "
                                 + Ownership.annotations(stored).getName()
                                 + " cannot change, because it decides what belongs to team " + team.getName()
-                                + "; create the " + kind + " anew in the other stack"));
+                                + "; create the " + kind + " again in the other stack"));
     }
 }

@@ -34,7 +34,7 @@ public final class WireGuardRules {
                 .flatMap(node -> lack(node).map(why -> node.getDescription().getHostname() + " (" + why + ")").stream())
                 .sorted().limit(MOST_NAMES).toList();
         return unable.isEmpty() ? Optional.empty()
-                : Optional.of(new Refusal(Status.Code.FAILED_PRECONDITION, "WireGuard would cut off "
+                : Optional.of(new Refusal(Status.Code.FAILED_PRECONDITION, "WireGuard would disconnect "
                         + String.join(", ", unable) + "; correct that and restart the node, or remove it"));
     }
 

@@ -27,9 +27,9 @@ class MachinesTest {
 
     @ParameterizedTest
     @CsvSource({"current,true,a service needs it", "previous,true,a rollback needs it",
-        "last,true,an older revision of a service has it",
-        "older,false,an older revision of a service has it",
-        "older,true,''", "other,false,''", "lost,true,no registry confirms to the leader that it has it"})
+        "last,true,an older revision of a service uses it",
+        "older,false,an older revision of a service uses it",
+        "older,true,''", "other,false,''", "lost,true,the leader cannot confirm that a registry has it"})
     void anImageStaysForServicesRollbacksAndLackOfARegistry(String name, boolean urgent, String reason) {
         LocalStore store = new LocalStore(() -> Instant.EPOCH);
         store.update(1, tx -> {

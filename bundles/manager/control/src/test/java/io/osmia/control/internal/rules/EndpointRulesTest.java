@@ -74,7 +74,7 @@ class EndpointRulesTest {
             127.0.0.1:80                        | names the port ':80', which the service does not publish
             127.0.0.1:8080/udp                  | names the port ':8080/udp'
             127.0.0.1:8080:80                   | like 127.0.0.1, 127.0.0.1:5432
-            10.0.0.1/24                         | is no IPv4 address or subnet
+            10.0.0.1/24                         | is not an IPv4 address or subnet
             127.0.0.1:8080-80                   | ends before it begins
             127.0.0.1:1-60000,127.0.0.2:1-60000 | more than 65535 ports
             127.0.0.1:8080                      | if the service is in an overlay network

@@ -91,13 +91,13 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
     private String objection(Task task, TaskCondition condition) {
         if (!condition.allowsExec()) {
             return " is " + task.getStatus().getState() + ", and has the condition '" + condition.word()
-                    + "'; a program needs a started container or process on a node that is up; see 'osmia task why "
+                    + "'; exec needs a started container or process on a node that is up; see 'osmia task why "
                     + task.getId() + "'";
         }
         return rendezvous.isConnected(task.getNodeId())
                 ? ""
                 : ": its node " + task.getNodeId()
-                        + " takes no programs: it has no connection to the leader, or runs something else than Osmia";
+                        + " cannot exec: it has no connection to the leader, or does not run Osmia";
     }
 
     @Override
@@ -124,7 +124,7 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
 
     @Override
     public Status lost(String nodeId) {
-        return Status.ABORTED.withDescription("node " + nodeId + " went away while the program ran");
+        return Status.ABORTED.withDescription("node " + nodeId + " disconnected while the program ran");
     }
 
     @Override
@@ -135,6 +135,6 @@ public final class TaskExecsService extends TaskExecsGrpc.TaskExecsImplBase impl
     @Deactivate
     public void stop() {
         rendezvous.close(Status.UNAVAILABLE
-                .withDescription("this manager does not lead any more; the program has ended; try again"));
+                .withDescription("this manager is no longer the leader; the program was stopped; try again"));
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class BlockedPaths {
 
-    /** Problem: two nodes run, but the packets of their networks do not pass between them. */
+    /** Problem: two nodes are up, but overlay network traffic between them is blocked. */
     private static final String NETWORK_PATH_BLOCKED = "network-path-blocked";
 
     static final Duration ROUND = Duration.ofSeconds(5);
@@ -136,7 +136,7 @@ final class BlockedPaths {
         String others = paths.stream().map(path -> name(path.to()) + " (UDP " + path.ports() + ")").sorted()
                 .limit(MOST_NAMES).collect(Collectors.joining(", "));
         return Problem.critical(NETWORK_PATH_BLOCKED, "node", node.getId(), name(node),
-                "Packets of tasks do not pass between " + name(node) + " and " + others
+                "Overlay network traffic is blocked between " + name(node) + " and " + others
                         + (paths.size() > MOST_NAMES ? ", and others." : "."))
                 .next(advice(paths), "osmia node doctor");
     }

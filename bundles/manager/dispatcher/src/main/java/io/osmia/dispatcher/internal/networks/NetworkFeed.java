@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NetworkFeed implements Reactor {
 
-    static final Status STOPPED = Status.ABORTED.withDescription("this manager does not lead any more");
+    static final Status STOPPED = Status.ABORTED.withDescription("this manager is no longer the leader");
     private static final Status REPLACED = Status.ABORTED.withDescription("the node has called again");
 
     private final NetworkFacts facts;

@@ -46,14 +46,15 @@ class BlockedPathsTest {
     void aPathIsBlockedWhileBothEndsKeepReportingIt() {
         assertThat(after(2, "a b", "b a")).isEmpty();
         assertThat(after(1, "a b", "b a"))
-                .containsExactly("Packets of tasks do not pass between a and b (UDP port 4789).");
+                .containsExactly("Overlay network traffic is blocked between a and b (UDP port 4789).");
         assertThat(after(1, "b")).isEmpty();
     }
 
     @Test
     void theFirewallOfOneMachineIsOneProblem() {
         assertThat(after(3, "a c", "b c", "c a b"))
-                .containsExactly("Packets of tasks do not pass between c and a (UDP port 4789), b (UDP port 4789).");
+                .containsExactly(
+                        "Overlay network traffic is blocked between c and a (UDP port 4789), b (UDP port 4789).");
         assertThat(verdict.cutOff()).containsExactly("c");
     }
 

@@ -156,7 +156,7 @@ public final class AlertService extends UnaryService {
 
     private AlertStatus test(String name) {
         if (BackupOrigin.isRehearsal(store.view())) {
-            throw Refusal.precondition("this cluster is a rehearsal, and sends no alerts").exception();
+            throw Refusal.precondition("this cluster was restored with --rehearsal, so it sends no alerts").exception();
         }
         Alert alert =
                 all().filter(one -> one.getName().equals(name)).findFirst().orElseThrow(() -> notFound("alert", name));

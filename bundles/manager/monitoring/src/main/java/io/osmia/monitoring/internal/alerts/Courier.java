@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /** Sends one receiver its news, events and pings, with growing pauses after failures. One thread calls {@link #tick}. */
 final class Courier implements AutoCloseable {
 
-    /** Problem: three deliveries in a row have failed. */
+    /** Problem: three deliveries of an alert in a row have failed. */
     private static final String ALERT_FAILING = "alert-failing";
 
     /** The shortest waiting time, because each deployment has problems for a moment. */
@@ -182,8 +182,8 @@ final class Courier implements AutoCloseable {
     Optional<Problem> problem(boolean known) {
         return failures.get() < (known ? 1 : FAILURES_OF_A_PROBLEM) ? Optional.empty()
                 : Optional.of(Problem
-                        .warning(ALERT_FAILING, "alert", id, alert.getName(), "Messages do not arrive: " + error)
-                        .next("Check the receiver; the messages are kept for it.",
+                        .warning(ALERT_FAILING, "alert", id, alert.getName(), "Alerts cannot be delivered: " + error)
+                        .next("Check the receiver; undelivered messages are kept and retried.",
                                 "osmia alert test " + alert.getName()));
     }
 

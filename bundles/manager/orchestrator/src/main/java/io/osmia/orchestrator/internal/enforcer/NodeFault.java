@@ -23,7 +23,7 @@ enum NodeFault {
     STALLED("the disk of its node hangs", NodeCondition.DISK_STALLED::holds, _ -> true),
     /** A disk that is only nearly full still starts tasks. */
     FULL("the disk of its node is full", NodeCondition.DISK_FULL::holds, task -> !task.getStatus().getErr().isEmpty()),
-    CUT_OFF("its node is cut off from the other nodes' tasks", NodeCondition.CUT_OFF::holds,
+    CUT_OFF("its node cannot reach the tasks of other nodes", NodeCondition.CUT_OFF::holds,
             task -> !PredefinedNetworks.overlays(task).isEmpty()),
     NO_ENGINE("the engine of its node is unavailable",
             node -> !ExecutorClaims.lostEngines(node.getDescription().getEngine()).isEmpty(),

@@ -36,7 +36,7 @@ final class GroupWorker implements AutoCloseable {
         try {
             thread.execute(() -> answer(request));
         } catch (RejectedExecutionException e) {
-            LOG.debug("request dropped, this manager no longer leads: {}", request);
+            LOG.debug("request dropped, this manager is no longer the leader: {}", request);
         }
     }
 

@@ -170,7 +170,7 @@ final class Replacement {
             return SlotPlan.REST;
         }
         if (set.awaitsVerdict()) {
-            return SlotPlan.waiting("the update has yet to judge a failure");
+            return SlotPlan.waiting("the update has not evaluated a task failure yet");
         }
         Demand demand = facts.demandOn(candidate);
         if (demand == Demand.REMOVE && TaskStates.spendsAttempt(candidate)) {
@@ -231,7 +231,7 @@ final class Replacement {
     /** Why a candidate that is ready does not take over yet. The gate is asked later. */
     private Optional<SlotPlan> obstacle() {
         if (needsAdmission()) {
-            return Optional.of(SlotPlan.waiting("the update takes other slots first"));
+            return Optional.of(SlotPlan.waiting("the update replaces other replicas first"));
         }
         if (!slot.stopsFirst()) {
             return Optional.empty();
@@ -275,6 +275,6 @@ final class Replacement {
 
     private String progress() {
         return "task " + current.getId() + " stops when task " + candidate.getId()
-                + (slot.stopsFirst() ? " has a node and its image" : " is ready");
+                + (slot.stopsFirst() ? " is scheduled and has pulled its image" : " is ready");
     }
 }

@@ -45,7 +45,7 @@ public final class SlotPlanner {
         }
         if (facts.wanted().stream()
                 .anyMatch(task -> TaskStates.dead(task) && SlotObservation.of(facts, task).isPresent())) {
-            return SlotPlan.waiting("the update has yet to count its end");
+            return SlotPlan.waiting("the update has not recorded the task's exit yet");
         }
         return switch (SlotState.classify(facts)) {
             case Empty _ -> SlotPlan.REST;
@@ -108,7 +108,7 @@ public final class SlotPlanner {
         if (facts.isDrainGivenUp(task)) {
             return facts.mayStopAnyway(task)
                     ? SlotPlan.of(new Stop(task, StopCause.DRAIN), next.inPlaceOf(task, Cause.DRAIN, false))
-                    : SlotPlan.waiting("its replacements have failed, and the restart policy allows no further one");
+                    : SlotPlan.waiting("its replacements have failed, and the restart policy allows no more attempts");
         }
         if (facts.hasMinimum(task) && !facts.set().mayBeginMove()) {
             return SlotPlan.waitingForOthers("other tasks of the service move first");

@@ -25,7 +25,7 @@ public final class FinishingJobs {
     static Optional<Hold> hold(View view, Task task, Instant now) {
         return task.hasJobIteration() && isFinishing(view, task)
                 && view.get(Table.NODES, task.getNodeId()) instanceof Node node
-                        ? Hold.limited("it may finish on its drained node", task, now,
+                        ? Hold.limited("the job may finish on its drained node", task, now,
                                 DrainDeadline.of(node.getSpec()).orElse(DrainDeadline.DEFAULT), now)
                         : Optional.empty();
     }

@@ -63,14 +63,14 @@ public final class LostNodes {
             return Optional.empty();
         }
         if (PinnedTasks.isKept(view, task)) {
-            return Optional.of(Hold.unlimited("it is not replaced, because its volumes are on its node", true));
+            return Optional.of(Hold.unlimited("the task is not replaced, because its volumes are on its node", true));
         }
         NodeLossPolicy policy = NodeLossPolicy.of(service.getSpec());
         if (policy.replacesAtOnce()) {
             return Optional.empty();
         }
         Instant lost = Rejections.isOnNode(task) ? since(node, now) : TaskStates.reported(task); // the start of a plan lists no nodes
-        String reason = "it is not replaced yet, because of the label osmia.on-node-lost";
+        String reason = "the task is not replaced yet, because of the label osmia.on-node-lost";
         return policy.equals(NodeLossPolicy.KEEP) ? Optional.of(Hold.unlimited(reason, false))
                 : Hold.limited(reason, task, lost, policy.patience(), now);
     }

@@ -77,7 +77,7 @@ record PluginFilter(Set<String> needed, String logDriver) implements Filter {
                 .map(plugin -> plugin.equals(OVERLAY)
                         ? ": " + plugin
                                 + NetworkFilter.reason(failing, NetworkLabels.OFF,
-                                        ", which nodes have that run as root")
+                                        ", which needs a node that runs as root")
                         : ": " + plugin)
                 .orElse(": " + LOG_TYPE + logDriver);
     }

@@ -34,7 +34,7 @@ record ReadyFilter() implements Filter {
             reasons.add("the node is " + node.getStatus().getState());
         }
         if (node.getSpec().getAvailability() != NodeSpec.Availability.ACTIVE) {
-            reasons.add("the node takes no new tasks, its availability is " + node.getSpec().getAvailability());
+            reasons.add("the node accepts no new tasks, its availability is " + node.getSpec().getAvailability());
         }
         return reasons;
     }

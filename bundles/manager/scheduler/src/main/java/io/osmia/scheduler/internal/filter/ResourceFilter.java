@@ -61,7 +61,7 @@ record ResourceFilter(Resources reservation) implements Filter {
     }
 
     private static String shortage(String wanted, Object free, Object all) {
-        return "it reserves " + wanted + ", and " + free + " of " + all + " are unreserved";
+        return "the task reserves " + wanted + ", and " + free + " of " + all + " are unreserved";
     }
 
     private static long count(ResourceAmounts amounts, String kind) {

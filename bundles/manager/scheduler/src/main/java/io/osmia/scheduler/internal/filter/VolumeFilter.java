@@ -31,13 +31,13 @@ public final class VolumeFilter implements Filter {
     private enum Hindrance {
         INACTIVE("is paused or drained"),
         LEAVING("is being deleted"),
-        NOT_MADE("is not made yet, see 'osmia volume inspect'"),
+        NOT_MADE("is not created yet, see 'osmia volume inspect'"),
         READ_ONLY("can only be mounted with readonly"),
         USED("is used by another task"),
         ELSEWHERE("is used by a task on another node"),
         NO_DRIVER("needs a driver that the node does not have"),
         FAR("cannot be reached from there"),
-        FULL("has a driver that takes no more volumes there");
+        FULL("has a driver whose volume limit on this node is reached");
 
         private final String text;
 

@@ -87,7 +87,7 @@ public final class CheapestRooms implements Filter {
 
     @Override
     public String explain(List<NodeState> failing) {
-        return Filter.on("no task gives way", failing);
+        return Filter.on("no task can be preempted", failing);
     }
 
     @Override

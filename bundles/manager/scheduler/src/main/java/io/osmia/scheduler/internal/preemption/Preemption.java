@@ -110,7 +110,7 @@ public final class Preemption {
     public Optional<String> delay(Pipeline pipeline) {
         for (NodeState node : connecting()) {
             if (pipeline.passesOnceReady(node)) {
-                return Optional.of("no task gives way while node " + node.facts().hostname()
+                return Optional.of("no task can be preempted while node " + node.facts().hostname()
                         + ", which has room, may still connect");
             }
         }

@@ -105,7 +105,7 @@ final class RoomSearch {
         while (!pool.isEmpty() && victims.size() < MOST_VICTIMS) {
             Task next = pool.remove(mostHelpful(pool));
             if (rules.veto(next, victims).orElse(null) instanceof String veto) {
-                vetoes.accept(Displacement.name(next) + " cannot give way: " + veto);
+                vetoes.accept(Displacement.name(next) + " cannot be preempted: " + veto);
                 continue;
             }
             victims.add(next);

@@ -74,7 +74,7 @@ final class VictimRules {
         Optional<String> veto = Optional.empty();
         if (isKeptByData(view, task)) {
             veto = Optional.of(
-                    "it could not run elsewhere, because its data are on this node; the label osmia.volumes=stay accepts that");
+                    "it could not run elsewhere, because its data is on this node; set the label osmia.volumes=stay to allow preemption anyway");
         } else if (isLimited(task)) {
             veto = askGate(task, others);
         }

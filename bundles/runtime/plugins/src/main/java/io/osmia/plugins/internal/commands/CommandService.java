@@ -146,7 +146,7 @@ public final class CommandService implements BindableService {
 
     private void requireInUse(InstalledPlugin<Command> plugin, FailedRuns.Key key) {
         if (Collections.frequency(abandoned.values(), plugin.serviceId()) >= Containment.MAX_FAULTS) {
-            throw setAside(plugin, "earlier runs do not end;");
+            throw setAside(plugin, "earlier runs are still hanging;");
         }
         if (failures.isSetAside(key)) {
             throw setAside(plugin, "'" + key.command() + "' has failed " + Containment.MAX_FAULTS
@@ -206,7 +206,7 @@ public final class CommandService implements BindableService {
         Uninterruptibles.joinUninterruptibly(thread, TIME_TO_END);
         if (thread.isAlive()) {
             abandoned.put(thread, plugin.serviceId());
-            host.note(plugin, "a run of command " + plugin.label() + " does not end");
+            host.note(plugin, "a run of command " + plugin.label() + " hangs");
             Uninterruptibles.joinUninterruptibly(thread);
             abandoned.remove(thread);
         }

@@ -104,7 +104,7 @@ final class RemoteInvocation implements Invocation {
         try {
             output.send(message);
         } catch (IOException e) {
-            throw Status.CANCELLED.withDescription("the user has left").withCause(e).asRuntimeException();
+            throw Status.CANCELLED.withDescription("the user has disconnected").withCause(e).asRuntimeException();
         }
     }
 }

@@ -43,9 +43,9 @@ import org.slf4j.LoggerFactory;
 @Component(service = {}, immediate = true)
 public final class Controllers {
 
-    /** Problem: a plugin's controller has thrown. */
+    /** Problem: a plugin's controller has thrown an exception. */
     private static final String CONTROLLER_FAILED = "controller-failed";
-    /** Problem: a replaced controller does not end. */
+    /** Problem: a replaced controller does not stop. */
     private static final String CONTROLLER_STUCK = "controller-stuck";
 
     private static final Logger LOG = LoggerFactory.getLogger(Controllers.class);
@@ -170,7 +170,7 @@ public final class Controllers {
                 abandoned.remove(run);
             } else {
                 problems.add(Problem.warning(CONTROLLER_STUCK, "plugin", "", run.plugin().name(),
-                        "controller " + run.plugin().label() + " does not end; it can change nothing any more")
+                        "controller " + run.plugin().label() + " does not stop; it can change nothing any more")
                         .next("Restart the leader to free its thread.", ""));
             }
         }

@@ -39,10 +39,10 @@ sealed interface NextStep {
             return new Leave("this node refuses the jar");
         }
         if (own.isPresent() && !fromCluster) {
-            return new Leave("this node has a jar of its own; 'osmia plugin update --all' replaces it");
+            return new Leave("this node has a locally installed jar; 'osmia plugin update --all' replaces it");
         }
         if (own.isEmpty() && reached.filter(last -> last.id().equals(wanted.getChange())).isPresent()) {
-            return new Leave("it was removed on this node alone; the next change with --all brings it back");
+            return new Leave("it was removed on this node only; the next change with --all brings it back");
         }
         return new Install();
     }

@@ -72,7 +72,7 @@ public final class PluginNames {
             found.add(new Name(PluginKind.EXECUTOR, jar.declared().executor()));
         }
         boolean failed = timeLimit
-                .run("tell its names", () -> found.addAll(jar.isLoadedOnDemand() ? declared(jar) : offered(jar)))
+                .run("return its names", () -> found.addAll(jar.isLoadedOnDemand() ? declared(jar) : offered(jar)))
                 .isPresent();
         // A plugin may register its services later. One that hangs is not asked again.
         if (failed || !found.isEmpty()) {

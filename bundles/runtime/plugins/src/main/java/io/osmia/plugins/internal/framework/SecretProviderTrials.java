@@ -58,7 +58,7 @@ public final class SecretProviderTrials implements PluginTrials {
 
     private Set<String> names(long bundle) {
         Set<String> names = ConcurrentHashMap.newKeySet();
-        timeLimit.run("tell its names",
+        timeLimit.run("return its names",
                 () -> names.addAll(PluginNames.offered(context, context.getBundle(bundle), PluginKind.SECRETS)));
         return names;
     }

@@ -156,9 +156,10 @@ public final class FolderChanges {
             if (active.filter(jar -> !jar.shipped()).isPresent() && plugins.shipped(symbolicName).isPresent()) {
                 return drop(active.get(), report);
             }
-            throw ChangeRefused.because("there is no former version of plugin " + name + " on this node to go back to");
+            throw ChangeRefused
+                    .because("there is no previous version of plugin " + name + " on this node to roll back to");
         } catch (NotAPlugin e) {
-            throw ChangeRefused.because("the former jar of plugin " + name + " cannot be used: " + e.getMessage());
+            throw ChangeRefused.because("the previous jar of plugin " + name + " cannot be used: " + e.getMessage());
         } finally {
             plugins.unlock();
         }
@@ -182,8 +183,8 @@ public final class FolderChanges {
             int workloads = workloads(active);
             if (workloads > 0 && !force && plugins.shipped(active.symbolicName()).isEmpty()) {
                 throw ChangeRefused
-                        .because("plugin " + name + " manages " + workloads + " workloads of this node; end them,"
-                                + " or use --force: they run on, and wait for an executor that finds them");
+                        .because("plugin " + name + " manages " + workloads + " workloads of this node; stop them,"
+                                + " or use --force: they keep running until another executor takes them over");
             }
             return drop(active, report);
         } finally {
@@ -210,7 +211,8 @@ public final class FolderChanges {
             Optional<String> objection = objection(behind.get(), report);
             if (objection.isPresent()) {
                 throw ChangeRefused
-                        .because("version " + behind.get().version() + ", which would come back, does not fit: "
+                        .because("version " + behind.get().version()
+                                + ", which would become active again, is not compatible: "
                                 + objection.get());
             }
         }
@@ -233,10 +235,10 @@ public final class FolderChanges {
                 .filter(now -> now.file().equals(active.file())).isPresent();
         if (stays) {
             String why = behind
-                    .map(jar -> "version " + jar.version() + ", which would come back, is refused: "
+                    .map(jar -> "version " + jar.version() + ", which would become active again, is refused: "
                             + verdicts.getOrDefault(jar.file(), STOPPING).obstacle()
                                     .orElse("another jar takes precedence"))
-                    .orElse("another jar of its name, which would come in its place, is refused");
+                    .orElse("another jar of its name, which would become active instead, is refused");
             if (before != null) {
                 DurableFiles.write(active.file(), before);
                 lookAnew(active, behind, TrialReport.untried());

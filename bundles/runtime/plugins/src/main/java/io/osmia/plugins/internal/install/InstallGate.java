@@ -58,9 +58,9 @@ public final class InstallGate {
             }
             if (!declared.spi().of(kind).includes(ours.get())) {
                 return Optional
-                        .of("it was written for version " + declared.spi().of(kind)
+                        .of("the plugin requires version " + declared.spi().of(kind)
                                 + " of the plugin SPI, and this node has " + ours.get() + " for the kind "
-                                + kind.label() + "; install a version of it that fits");
+                                + kind.label() + "; install a compatible version of the plugin");
             }
         }
         if (declared.executor().isEmpty()) {

@@ -67,7 +67,7 @@ final class JarIntegrity {
             }
         }
         if (bytes - before != entry.getSize() || checksum.getValue() != entry.getCrc()) {
-            throw damaged(entry.getName() + " does not fit its checksum");
+            throw damaged(entry.getName() + " does not match its checksum");
         }
     }
 
@@ -85,6 +85,6 @@ final class JarIntegrity {
     }
 
     private static NotAPlugin damaged(String why) {
-        return new NotAPlugin("it is not a whole jar (" + why + "); copy it again");
+        return new NotAPlugin("it is not a complete jar (" + why + "); copy it again");
     }
 }

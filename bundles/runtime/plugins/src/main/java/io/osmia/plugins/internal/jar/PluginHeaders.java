@@ -58,7 +58,7 @@ public record PluginHeaders(SpiRanges spi, String executor, Set<Integer> handleV
         for (String version : unquoted(text).split(",", -1)) {
             if (!version.strip().matches(VERSION)) {
                 throw new NotAPlugin("its manifest header " + HANDLE_VERSIONS + " is '" + text
-                        + "'; it must be numbers from 1 on, with commas between them");
+                        + "'; it must be numbers from 1 on, separated by commas");
             }
             versions.add(Integer.valueOf(version.strip()));
         }

@@ -268,8 +268,8 @@ final class ClusterRollout {
         String text = "the rollout of " + plugin + " has ended; done: " + named(done);
         return left.isEmpty()
                 ? text
-                : text + "; not touched, as " + stopped + ": " + named(left)
-                        + "; the same command again goes on with these";
+                : text + "; not changed, because " + stopped + ": " + named(left)
+                        + "; run the command again to continue with these";
     }
 
     private static String named(Collection<String> nodes) {

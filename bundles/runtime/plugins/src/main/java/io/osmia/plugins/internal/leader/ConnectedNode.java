@@ -113,7 +113,7 @@ final class ConnectedNode extends NodeCall<PluginReport, PluginOrder> {
 
     static Status away(String id) {
         return Status.FAILED_PRECONDITION.withDescription(
-                "node " + id + " is away: it has no connection to the leader, or runs something else than Osmia");
+                "node " + id + " is unreachable: it has no connection to the leader, or does not run Osmia");
     }
 
     @Override

@@ -30,7 +30,7 @@ final class PluginDifferences {
     /** Problem: the managers have different jars of a plugin that the leader runs. */
     private static final String PLUGINS_DIFFER = "plugins-differ";
 
-    /** Problem: an installed jar hides a newer version that came with Osmia. */
+    /** Problem: an installed jar overrides a newer version that came with Osmia. */
     private static final String PLUGIN_OUTDATED = "plugin-outdated";
 
     private static final int SHORT_DIGEST = 8;
@@ -88,7 +88,8 @@ final class PluginDifferences {
         String jars = byJar.entrySet().stream().map(jar -> jar.getKey() + " on " + names(jar.getValue()))
                 .collect(Collectors.joining("; "));
         Problem problem = Problem.warning(PLUGINS_DIFFER, "plugin", "", newest.getName(),
-                "The managers differ, so the next leader may decide otherwise: " + jars + ".");
+                "The managers have different versions of the plugin, so the next leader may behave differently: " + jars
+                        + ".");
         String spreading = spreading(newest);
         if (isDown(source) || spreading.isEmpty()) {
             List<Node> down = managers.stream().filter(PluginDifferences::isDown).toList();
@@ -97,7 +98,7 @@ final class PluginDifferences {
                     "osmia plugin ls --all");
         }
         return problem.next("If a node has refused " + newest.getVersion() + ", undo it with '" + undoing(newest)
-                + "'. Otherwise run this on " + name(source) + ".", spreading);
+                + "'. Otherwise run this command on " + name(source) + ".", spreading);
     }
 
     /** A removal names the nodes that have this jar, since the others may use an older one. */
@@ -155,9 +156,10 @@ final class PluginDifferences {
         String effect = old.getKind().equals(PluginKind.EXECUTOR.label()) ? "no task restarts."
                 : "--dry-run shows first whether that would stop tasks.";
         return Optional.of(Problem.warning(PLUGIN_OUTDATED, "plugin", "", old.getName(),
-                "Version " + old.getVersion() + " hides the shipped " + old.getHiddenVersion() + " on " + names(hiding)
+                "Version " + old.getVersion() + " overrides the shipped " + old.getHiddenVersion() + " on "
+                        + names(hiding)
                         + ".")
-                .next("Remove it to use the shipped one; " + effect,
+                .next("Remove the installed version to use the shipped one; " + effect,
                         command("remove", hiding.size() == nodes.size(), hiding, old.getName())));
     }
 

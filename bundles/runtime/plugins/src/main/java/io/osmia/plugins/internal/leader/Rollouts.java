@@ -72,7 +72,7 @@ final class Rollouts implements AutoCloseable {
         }
         return other.map(before -> Status.FAILED_PRECONDITION.withDescription(
                 "there is another " + before
-                        + "; 'osmia plugin ls --all' shows how far it is; try again after its end"));
+                        + "; 'osmia plugin ls --all' shows its progress; try again when it has finished"));
     }
 
     private synchronized void leave(ClusterRollout rollout) {
@@ -92,7 +92,7 @@ final class Rollouts implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         uploads.clear();
-        underWay.forEach(rollout -> rollout.stop("this manager does not lead any more"));
+        underWay.forEach(rollout -> rollout.stop("this manager is no longer the leader"));
     }
 
     /** Receives the request for one rollout and then runs it. The jar is kept in a temporary file until the end. */

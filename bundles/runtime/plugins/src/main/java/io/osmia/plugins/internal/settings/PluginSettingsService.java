@@ -171,7 +171,8 @@ public final class PluginSettingsService extends PluginSettingsGrpc.PluginSettin
             return Optional.of("cannot name a secret: executors run on workers, and only managers get the data");
         }
         if (value.startsWith(SECRET) && StoredSettings.secret(store.view(), value).isEmpty()) {
-            return Optional.of("names a secret that does not exist, or has a driver; 'osmia secret create' makes one");
+            return Optional
+                    .of("names a secret that does not exist, or has a driver; create one with 'osmia secret create'");
         }
         return value.isEmpty() ? Optional.empty() : configuration.objection(plugin, key, value);
     }

@@ -55,7 +55,7 @@ record SettingsRollout(NodeTrials trials, PluginValues former, PluginValues next
                 if (refusal.isPresent()) {
                     throw Status.FAILED_PRECONDITION.withDescription("plugin " + next.getName()
                             + " fails with these settings on node " + name(node) + ": " + refusal.get()
-                            + "; all nodes keep the former settings").asRuntimeException();
+                            + "; all nodes keep the previous settings").asRuntimeException();
                 }
             }
             if (!report.isDryRun()) {

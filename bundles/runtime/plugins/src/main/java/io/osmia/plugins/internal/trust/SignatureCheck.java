@@ -55,7 +55,7 @@ public record SignatureCheck(List<Path> folders) {
         } catch (NotAPlugin e) {
             return Optional.of(String.valueOf(e.getMessage()));
         } catch (SecurityException e) {
-            return Optional.of("its signature does not fit its content: " + e.getMessage());
+            return Optional.of("its signature does not match its content: " + e.getMessage());
         } catch (IOException e) {
             return Optional.of("its signature cannot be read: " + e.getMessage());
         }

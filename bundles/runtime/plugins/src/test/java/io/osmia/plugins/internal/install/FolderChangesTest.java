@@ -105,7 +105,7 @@ class FolderChangesTest extends PluginsInFelix {
         Files.write(shipped.resolve("spread.jar"), jar("2.0.0"));
         plugins.look();
         refused("came with the distribution", () -> changes.remove("spread", TrialReport.of(false, false), false));
-        refused("no former version", () -> changes.rollback("spread", TrialReport.of(false, false)));
+        refused("no previous version", () -> changes.rollback("spread", TrialReport.of(false, false)));
         install(jar("1.5.0"), true, false);
         assertThat(active()).containsExactly("1.5.0");
         assertThat(changes.rollback("spread", TrialReport.of(false, false)).version()).isEqualTo("2.0.0");
@@ -161,7 +161,7 @@ class FolderChangesTest extends PluginsInFelix {
         install(jar("1.0.0"), false, false);
         byte[] before = Files.readAllBytes(own.resolve("test.spread.jar"));
         byte[] whole = jar("1.0.1");
-        refused("not a whole jar", () -> install(Arrays.copyOf(whole, whole.length / 2), true, false));
+        refused("not a complete jar", () -> install(Arrays.copyOf(whole, whole.length / 2), true, false));
         refused("of the plugin SPI", () -> install(
                 TestJars.jar("1.0.1", Map.of(PluginHeaders.SPI, "[2.0,3)")), true, false));
         refused("does not resolve", () -> install(
@@ -215,7 +215,7 @@ class FolderChangesTest extends PluginsInFelix {
                 () -> changes.remove("spread", TrialReport.of(false, false), false),
                 () -> changes.rollback("spread", TrialReport.of(false, false)))) {
             worker.refusals.add("the engine does not answer");
-            refused("version 1.0.0, which would come back, is refused: the engine does not answer", back);
+            refused("version 1.0.0, which would become active again, is refused: the engine does not answer", back);
             assertThat(active()).containsExactly("1.0.1");
             assertThat(files()).containsExactly("test.spread.jar");
             assertThat(plugins.table()).extracting(PluginStatus::state).containsExactly(State.ACTIVE, State.OVERLAID);
@@ -300,7 +300,7 @@ class FolderChangesTest extends PluginsInFelix {
         follower.follow();
         assertThat(active()).containsExactly("1.5.0");
         assertThat(follower.differences()).extracting(Plugin::getMessage)
-                .containsExactly("this node has a jar of its own; 'osmia plugin update --all' replaces it");
+                .containsExactly("this node has a locally installed jar; 'osmia plugin update --all' replaces it");
         changes.remove("spread", TrialReport.of(false, false), false);
         follower.follow();
         assertThat(active()).isEmpty();

@@ -101,7 +101,7 @@ class PluginInstallerTest extends PluginsInFelix {
                 .anySatisfy(line -> {
                     assertThat(line.state()).isEqualTo(State.REFUSED);
                     assertThat(line.file()).isEqualTo(own.resolve("spread.jar"));
-                    assertThat(line.message()).contains("not a whole jar");
+                    assertThat(line.message()).contains("not a complete jar");
                 })
                 .anySatisfy(line -> assertThat(line.version() + " " + line.state()).isEqualTo("1.0.0 ACTIVE"));
 
@@ -272,7 +272,7 @@ class PluginInstallerTest extends PluginsInFelix {
         assertThat(worker.events).isEmpty();
         write(own.resolve("process.jar"), TestJars.jar("1.0.1", Map.of(PluginHeaders.SPI, "[2.0,3)")));
         plugins.look();
-        assertThat(plugins.table().toString()).contains("written for version [2.0.0,3.0.0) of the plugin SPI, and this"
+        assertThat(plugins.table().toString()).contains("requires version [2.0.0,3.0.0) of the plugin SPI, and this"
                 + " node has 1.2.0");
         write(own.resolve("process.jar"), TestJars.jar("1.0.1", executor));
         plugins.look();

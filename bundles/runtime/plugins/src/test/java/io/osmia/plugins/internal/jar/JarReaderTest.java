@@ -74,7 +74,7 @@ class JarReaderTest {
                 bytes, StandardCharsets.ISO_8859_1).indexOf("content.txt"));
         bytes[at] ^= 1;
         Files.write(file, bytes);
-        assertThat(refused(file, "content.txt does not fit its checksum").isTemporary()).isFalse();
+        assertThat(refused(file, "content.txt does not match its checksum").isTemporary()).isFalse();
     }
 
     @Test
@@ -113,7 +113,7 @@ class JarReaderTest {
     @Test
     void whatIsMalformedIsNotReadOverAndOver() throws Exception {
         Path file = zip(zip -> manifest(zip, "no colon\n"));
-        assertThat(refused(file, "it is not a whole jar").isTemporary()).isFalse();
+        assertThat(refused(file, "it is not a complete jar").isTemporary()).isFalse();
     }
 
     /** A deflated entry is truncated, while the jar's directory is intact. */
@@ -129,7 +129,7 @@ class JarReaderTest {
         int directory = text.lastIndexOf("PK\1\2");
         bytes[directory + 20] -= (byte) 6; // compressed size
         Files.write(file, bytes);
-        assertThat(refused(file, "it is not a whole jar").isTemporary()).isFalse();
+        assertThat(refused(file, "it is not a complete jar").isTemporary()).isFalse();
     }
 
     @Test

@@ -235,7 +235,7 @@ class NodePluginsServiceTest {
     void aNodeThatIsAwayIsNamed() {
         assertThatThrownBy(() -> new Given().say(list("elsewhere")).end())
                 .isInstanceOf(ExecutionException.class)
-                .hasMessageContaining("FAILED_PRECONDITION: node elsewhere is away");
+                .hasMessageContaining("FAILED_PRECONDITION: node elsewhere is unreachable");
     }
 
     @Test

@@ -142,7 +142,7 @@ class SignatureCheckTest {
         sign("vendor");
         trust("vendor");
         with("content.txt");
-        assertThat(objection()).startsWith("its signature does not fit its content");
+        assertThat(objection()).startsWith("its signature does not match its content");
     }
 
     @Test

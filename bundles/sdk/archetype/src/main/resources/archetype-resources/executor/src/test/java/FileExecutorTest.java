@@ -40,7 +40,8 @@ class FileExecutorTest {
         controller.prepare();
         controller.start();
         first.detach();
-        assertThatThrownBy(controller::await).isInstanceOf(ExecutorException.class).hasMessageContaining("has left");
+        assertThatThrownBy(controller::await).isInstanceOf(ExecutorException.class)
+                .hasMessageContaining("was uninstalled or replaced");
 
         FileExecutor next = new FileExecutor(folder, "1.1.0");
         assertThat(next.recover(handle)).isEqualTo(new Recovery.Running());

@@ -108,7 +108,8 @@ public final class JoiningNode {
         RootCa root = RootCa.trusting(client.root(connector(TlsChannels.unverified())));
         if (token.isPresent() && !matches(root, token.get())) {
             throw new CaException("remote CA does not match fingerprint. Expected: " + token.get().rootDigest()
-                    + "; the manager at " + join.address() + " is of another cluster than the join token: check both");
+                    + "; the manager at " + join.address()
+                    + " belongs to a different cluster than the join token: check both");
         }
         return root;
     }
@@ -164,7 +165,8 @@ public final class JoiningNode {
             case UNAVAILABLE, DEADLINE_EXCEEDED -> failure.isOutOfTime()
                     ? manager + " cannot be trusted at this time: " + failure.reason()
                     : failure.isDistrust()
-                            ? manager + " is of another cluster than the root that is trusted: " + failure.reason()
+                            ? manager + " belongs to a different cluster than the root that is trusted: "
+                                    + failure.reason()
                             : "no manager answers at " + failure.address() + " (" + failure.reason() + "), tried "
                                     + CaClient.TRIES
                                     + " times: check that a manager listens there and can be reached from here";

@@ -80,7 +80,7 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
         checkArgument(!issuer.getAudience().isEmpty() && !issuer.getNameClaim().isEmpty(),
                 "the audience and the claim for the name must not be empty");
         checkArgument(issuer.getClaimsCount() > 0,
-                "name a claim; without one, every customer of the issuer could log in");
+                "give at least one --claim; without one, every customer of the issuer could log in");
         checkArgument(issuer.getDevice() || issuer.getClientSecret().isEmpty(),
                 "only the device flow uses a client secret");
         ClientRole role = ClientRole.of(issuer.getRole())
@@ -139,7 +139,7 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
         Map<String, Object> claims = verifier().claims(request.getToken(), trusted);
         Grant grant = Grant.of(claims, trusted.stream().flatMap(this::withExistingTeams).toList())
                 .orElseThrow(() -> TokenVerifier.refused(
-                        "the claims of " + claims.get("sub") + " give no role; compare them with 'osmia issuer ls'"));
+                        "the claims of " + claims.get("sub") + " match no role; compare them with 'osmia issuer ls'"));
         Instant now = clock.now();
         Timestamp expires = Times.of(now.plus(LIFETIME).truncatedTo(ChronoUnit.SECONDS));
         IssueClientCertificateRequest wanted = IssueClientCertificateRequest.newBuilder()

@@ -148,7 +148,7 @@ public final class ClientCertificateService extends ClientCertificatesGrpc.Clien
             return nameRule(name);
         }
         if (cluster.containsBlacklistedCertificates(name)) {
-            return "certificates of " + name + " were revoked; take another name";
+            return "certificates of " + name + " were revoked; choose another name";
         }
         if (role(request).isEmpty()) {
             return "the role of a client is viewer, deployer or operator";

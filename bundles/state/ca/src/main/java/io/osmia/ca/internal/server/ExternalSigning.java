@@ -48,7 +48,7 @@ final class ExternalSigning implements Signing.ExternalSigner, AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return new IssuanceOutcome.Later("this manager no longer leads");
+            return new IssuanceOutcome.Later("this manager is no longer the leader");
         } catch (RuntimeException e) {
             // An outcome is needed in any case, otherwise the node would wait for ever.
             LOG.error("node {}: asking an external CA failed", order.nodeId(), e);

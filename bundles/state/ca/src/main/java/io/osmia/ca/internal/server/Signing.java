@@ -181,7 +181,7 @@ final class Signing implements Reactor {
     }
 
     private void later(SigningOrder order, String why, Instant now) {
-        Defects.recurs("it cannot issue certificates, so nodes can neither join nor renew theirs", RETRY);
+        Defects.recurs("the leader cannot issue certificates, so nodes can neither join nor renew theirs", RETRY);
         if (trouble.begins(why)) {
             LOG.warn("node {}: no certificate can be issued now, tried again every {} s: {}", order.nodeId(),
                     RETRY.toSeconds(), why);

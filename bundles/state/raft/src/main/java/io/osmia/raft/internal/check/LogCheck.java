@@ -121,7 +121,7 @@ public final class LogCheck {
         for (Path file : GroupFiles.files(group.log(), name -> true)) {
             String name = String.valueOf(file.getFileName());
             if (name.startsWith("log_") && SegmentName.of(file) == null) {
-                throw new StateException(file, "is no log segment; move it out of the way");
+                throw new StateException(file, "is not a log segment; move it out of the way");
             }
         }
         return GroupFiles.files(group.log(), name -> true).stream()

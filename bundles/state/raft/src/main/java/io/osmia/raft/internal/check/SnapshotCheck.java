@@ -44,7 +44,7 @@ final class SnapshotCheck {
             if (!stored.equals(MD5FileUtil.computeMd5ForFile(snapshot.toFile()))) {
                 throw new StateException(
                         snapshot,
-                        "the snapshot does not fit its checksum; " + StateException.WAYS_BACK);
+                        "the snapshot does not match its checksum; " + StateException.WAYS_BACK);
             }
             try (InputStream in = new BufferedInputStream(Files.newInputStream(snapshot))) {
                 RecordFormat.snapshotKeyVersion(in, sealed);

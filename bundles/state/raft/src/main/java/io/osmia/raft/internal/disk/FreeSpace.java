@@ -90,7 +90,7 @@ public final class FreeSpace {
         if (low && !before) {
             LOG.warn(
                     "raft: {} bytes are free on the state directory's file system and {} are needed: only removals are"
-                            + " taken",
+                            + " accepted",
                     free,
                     needed);
         } else if (!low && before) {

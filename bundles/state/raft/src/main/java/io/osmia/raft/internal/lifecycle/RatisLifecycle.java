@@ -281,7 +281,7 @@ public final class RatisLifecycle {
         if (state.down()) {
             return;
         }
-        LOG.error("raft: the log failed, writes are refused until it can be opened anew: {}",
+        LOG.error("raft: the log failed, writes are refused until it can be reopened: {}",
                 LifecycleState.reason(cause));
         state = state.to(Phase.FAILED, LifecycleState.reason(cause));
         leave();

@@ -127,7 +127,7 @@ public final class RatisGroup {
         DivisionInfo info = division().getInfo();
         long term = info.getCurrentTerm();
         if (!info.isLeader() || info.getCurrentTerm() != term) {
-            throw new IOException("this manager no longer leads");
+            throw new IOException("this manager is no longer the leader");
         }
         return StartLeaderElectionRequestProto.newBuilder()
                 .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(division().getMemberId(), candidate))

@@ -193,7 +193,7 @@ public final class GroupStorage {
         }
         if (last < reached) {
             throw new StateException(files().log(), "the log entries from " + (last + 1) + " on are missing; "
-                    + StateException.WAYS_BACK + "; --force-new-cluster goes on without them");
+                    + StateException.WAYS_BACK + "; --force-new-cluster continues without them");
         }
     }
 

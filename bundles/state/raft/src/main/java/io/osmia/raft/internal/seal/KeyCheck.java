@@ -89,7 +89,7 @@ public final class KeyCheck {
         }
         boolean held = keys != null && keys.key(version) != null;
         if (!held && alone) {
-            throw new StateException(file, "is sealed with log key " + version
+            throw new StateException(file, "is encrypted with log key " + version
                     + ", which is not in this node's key file; " + WAYS_BACK);
         }
         return held;
@@ -98,6 +98,6 @@ public final class KeyCheck {
     private static StateException wrong(Path file, int version) {
         return new StateException(
                 file,
-                "is sealed with another log key " + version + " than the one in this node's key file; " + WAYS_BACK);
+                "is encrypted with another log key " + version + " than the one in this node's key file; " + WAYS_BACK);
     }
 }

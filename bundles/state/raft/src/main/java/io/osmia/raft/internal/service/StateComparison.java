@@ -136,8 +136,9 @@ public final class StateComparison {
                 LOG.warn("raft: leadership was not handed over: {}", e.getMessage());
             }
         }
-        copy.diverged("this manager's copy of the state at version " + version + " is not what the majority of the"
-                + " managers have; it stops. Remove it from the cluster (osmia node demote, node rm), and join it anew"
+        copy.diverged("this manager's copy of the state at version " + version
+                + " differs from that of the majority of the"
+                + " managers; it stops. Remove it from the cluster (osmia node demote, node rm), and join it again"
                 + " with a new state directory; keep this one");
     }
 

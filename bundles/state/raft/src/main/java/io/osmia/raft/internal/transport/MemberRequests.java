@@ -192,7 +192,7 @@ final class MemberRequests {
         } else {
             LOG.error(
                     "raft: Ratis acknowledges entry {}, but the log ends with {} and is synced up to {}; the entries are"
-                            + " refused, and the leader sends them again. Please report this fault",
+                            + " refused, and the leader sends them again. Please report this bug",
                     last, log.getLastEntryTermIndex(), log.getFlushIndex());
             metrics.falseAcknowledgement();
             refusal.setResult(AppendResult.INCONSISTENCY).setNextIndex(log.getLastCommittedIndex() + 1);

@@ -176,7 +176,7 @@ class StateComparisonTest {
         assertThat(done)
                 .singleElement()
                 .asString()
-                .startsWith("astray: this manager's copy of the state at version 10 is not what the majority")
+                .startsWith("astray: this manager's copy of the state at version 10 differs from that of the majority")
                 .contains("osmia node demote");
     }
 

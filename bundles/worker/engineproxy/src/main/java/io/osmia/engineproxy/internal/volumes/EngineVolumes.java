@@ -117,7 +117,7 @@ record EngineVolumes(LocalEngine engine) {
             state = engine.get(exec + "/json").orElseThrow();
         }
         if (GoJson.number(state, "ExitCode") != 0) {
-            throw new IOException("the backup command has ended with code " + GoJson.number(state, "ExitCode")
+            throw new IOException("the backup command exited with code " + GoJson.number(state, "ExitCode")
                     + "; try it with 'osmia task exec'");
         }
     }

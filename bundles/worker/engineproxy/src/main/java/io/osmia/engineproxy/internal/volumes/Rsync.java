@@ -168,7 +168,7 @@ record Rsync(VolumeFiles volume, Channel manager, VolumeOrder order) {
             }
             to.halfClose();
         } catch (IOException | StatusException | InterruptedException | IllegalStateException e) {
-            to.cancel("the copy has broken off", e);
+            to.cancel("the copy was interrupted", e);
         }
     }
 

@@ -118,7 +118,7 @@ record VolumeFiles(String name, Path files, String operationId) {
     /** Makes an empty folder the incoming files, with the owner and the mode of the present one. */
     void empty() throws IOException {
         if (!Files.isDirectory(files)) {
-            throw new IOException(files + " is not a folder; give a volume or a bound folder");
+            throw new IOException(files + " is not a folder; give a volume or a bind mount");
         }
         Files.createDirectory(incoming());
         for (String attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
@@ -161,7 +161,7 @@ record VolumeFiles(String name, Path files, String operationId) {
         long room = Math.max(0, disk.getUsableSpace() - Math.min(disk.getTotalSpace() / 20, 1L << 30));
         if (bytes > room) {
             throw new IOException(
-                    "the data need " + Math.ceilDiv(bytes, 1 << 20) + " MiB, and the disk of volume " + name
+                    "the data needs " + Math.ceilDiv(bytes, 1 << 20) + " MiB, and the disk of volume " + name
                             + " has room for " + (room >> 20) + " MiB; free some space, or choose another node");
         }
     }

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 public final class OverlaySwitches {
 
     public static final int PORT = 4789;
-    public static final String PORT_TAKEN = "another program has UDP port " + PORT;
-    public static final String FREE_THE_PORT = "end it; 'ss -ulpn' and 'ip -d link show type vxlan' tell which";
+    public static final String PORT_TAKEN = "another program uses UDP port " + PORT;
+    public static final String FREE_THE_PORT = "stop it; 'ss -ulpn' and 'ip -d link show type vxlan' show which one";
 
     /** VXLAN port of encrypted networks. It is open only in the gateway, and reachable only through the tunnel. */
     private static final int ENCRYPTED_PORT = 4790;
@@ -62,7 +62,7 @@ public final class OverlaySwitches {
                 : NetworkInterface.getByInetAddress(InetAddress.ofLiteral(source));
         if (underlay == null) {
             throw new IOException("the other nodes know this machine as " + own.getMachine()
-                    + ", which is no IPv4 address of it; start the node with an address of its own to advertise,"
+                    + ", which is not one of its IPv4 addresses; start the node with an address of its own to advertise,"
                     + " or behind NAT run 'osmia cluster update --wireguard'");
         }
         return underlay;

@@ -156,7 +156,7 @@ public final class Tunnel {
     /** @throws IOException when the port is taken, which wireguard-go would only write to its own log */
     public void requirePort() throws IOException, InterruptedException {
         if (!ListeningPort.isFree("udp", port) && find(gateway).isEmpty() && find(machine).isEmpty()) {
-            throw new IOException("another program has UDP port " + port
+            throw new IOException("another program uses UDP port " + port
                     + ", which WireGuard needs; set wireguard.port in io.osmia.network.cfg");
         }
     }

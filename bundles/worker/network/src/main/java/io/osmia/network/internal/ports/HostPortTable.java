@@ -99,11 +99,11 @@ public final class HostPortTable {
     private void reserve(Port port, Set<String> used) throws IOException {
         String name = "port " + port.published() + "/" + port.protocol();
         if (!used.add(port.key())) {
-            throw new IOException(name + " of this node still leads to another task");
+            throw new IOException(name + " of this node is still forwarded to another task");
         }
         if (!free.test(port)) {
             throw new PortInUseException(name
-                    + " is in use by a program of this machine; end that program, or publish another port");
+                    + " is in use by a program of this machine; stop that program, or publish another port");
         }
     }
 

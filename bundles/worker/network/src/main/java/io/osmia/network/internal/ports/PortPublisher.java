@@ -106,7 +106,7 @@ public final class PortPublisher {
                     InstalledTable.AUDIT);
             if (!conflicts.contains(listener)) {
                 LOG.warn("networks: this node does not forward port {}/{} to the service that publishes it: another"
-                        + " program of the machine listens there; publish another port, or end the program",
+                        + " program of the machine listens there; publish another port, or stop the program",
                         listener.port(), listener.protocol());
             }
         }

@@ -18,16 +18,16 @@ final class ContainerFlags {
 
     private static final int MOST_OOM_SCORE = 1000;
 
-    @Option(names = "--image", paramLabel = "IMAGE", description = "Image of the tasks; osmia/host runs a program of the node.")
+    @Option(names = "--image", paramLabel = "IMAGE", description = "Image of the tasks; osmia/host runs a program directly on the node.")
     private @Nullable String image;
 
-    @Option(names = "--command", paramLabel = "WORD", description = "The program, one word each time. Repeatable.")
+    @Option(names = "--command", paramLabel = "WORD", description = "Command to run, one word per flag. Repeatable.")
     private @Nullable List<String> command;
 
-    @Option(names = "--entrypoint", paramLabel = "LINE", description = "The same as one line, which is divided into words as a shell does.")
+    @Option(names = "--entrypoint", paramLabel = "LINE", description = "Command to run as one string, which is split into words as a shell does.")
     private @Nullable String entrypoint;
 
-    @Option(names = "--args", paramLabel = "WORD", description = "Arguments of the program, one each time. Repeatable.")
+    @Option(names = "--args", paramLabel = "WORD", description = "Arguments of the program, one per flag. Repeatable.")
     private @Nullable List<String> args;
 
     @Option(names = "--hostname", paramLabel = "NAME", description = "Host name inside the container.")
@@ -39,14 +39,14 @@ final class ContainerFlags {
     @Option(names = {"-u", "--user"}, paramLabel = "USER", description = "User to run as.")
     private @Nullable String user;
 
-    @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "Signal that asks a task to stop.")
+    @Option(names = "--stop-signal", paramLabel = "SIGNAL", description = "Signal to stop a task.")
     private @Nullable String stopSignal;
 
     @Option(names = "--stop-grace-period", paramLabel = "TIME", description = "Time from the stop signal to SIGKILL.")
     private @Nullable String stopGracePeriod;
 
     @Option(names = {"-t",
-        "--tty"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Give each task a terminal.")
+        "--tty"}, arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Allocate a pseudo-TTY for each task.")
     private @Nullable Boolean tty;
 
     @Option(names = "--open-stdin", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Keep standard input of the tasks open.")
@@ -55,7 +55,7 @@ final class ContainerFlags {
     @Option(names = "--init", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Run an init process in each container.")
     private @Nullable Boolean init;
 
-    @Option(names = "--oom-score-adj", paramLabel = "N", description = "How readily the kernel kills a task when memory runs out.")
+    @Option(names = "--oom-score-adj", paramLabel = "N", description = "OOM score adjustment: the higher it is, the sooner the kernel kills the task when memory runs out.")
     private @Nullable String oomScoreAdj;
 
     /** Takes the words behind the flags as Docker does: the image, then the arguments of its entry point. */

@@ -27,7 +27,7 @@ final class EndpointFlags {
         DNSRR
     }
 
-    @Option(names = "--endpoint-mode", paramLabel = "vip|dnsrr", description = "What the name of the service stands for: one virtual address, or those of its tasks. Default: vip.")
+    @Option(names = "--endpoint-mode", paramLabel = "vip|dnsrr", description = "Endpoint mode: the service name resolves to one virtual IP (vip), or to the IPs of its tasks (dnsrr). Default: vip.")
     private @Nullable Mode mode;
 
     void mergeInto(ServiceSpec.Builder spec) {

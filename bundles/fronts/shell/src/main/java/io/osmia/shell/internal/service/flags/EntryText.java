@@ -31,7 +31,8 @@ public final class EntryText {
         for (String word : words) {
             String value = own.get(word);
             if (value == null) {
-                Pairs.parse(word, "environment variable", "KEY=VALUE; without a value it must be one of your own");
+                Pairs.parse(word, "environment variable",
+                        "KEY=VALUE; without a value the variable must be set in your environment");
                 entries.add(word);
             } else {
                 entries.add(word + "=" + value);

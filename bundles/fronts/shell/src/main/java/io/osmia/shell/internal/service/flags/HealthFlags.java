@@ -15,25 +15,25 @@ import picocli.CommandLine.Option;
 @Heading("Health check")
 final class HealthFlags {
 
-    @Option(names = "--health-cmd", paramLabel = "COMMAND", description = "Command line that succeeds while the task works.")
+    @Option(names = "--health-cmd", paramLabel = "COMMAND", description = "Health check command; it must exit with 0 while the task is healthy.")
     private @Nullable String command;
 
-    @Option(names = "--health-interval", paramLabel = "TIME", description = "Time between two checks. Default: 30s.")
+    @Option(names = "--health-interval", paramLabel = "TIME", description = "Time between two health checks. Default: 30s.")
     private @Nullable String interval;
 
-    @Option(names = "--health-timeout", paramLabel = "TIME", description = "Longest time of a check. Default: 30s.")
+    @Option(names = "--health-timeout", paramLabel = "TIME", description = "Timeout of a health check. Default: 30s.")
     private @Nullable String timeout;
 
-    @Option(names = "--health-retries", paramLabel = "N", description = "Failures in a row that make a task unhealthy. Default: 3.")
+    @Option(names = "--health-retries", paramLabel = "N", description = "Consecutive failed health checks that make a task unhealthy. Default: 3.")
     private @Nullable String retries;
 
-    @Option(names = "--health-start-period", paramLabel = "TIME", description = "Time to start, in which failures do not count. Default: 0s.")
+    @Option(names = "--health-start-period", paramLabel = "TIME", description = "Start period, in which failed health checks do not count. Default: 0s.")
     private @Nullable String startPeriod;
 
-    @Option(names = "--health-start-interval", paramLabel = "TIME", description = "Time between two checks in that period. Default: 5s.")
+    @Option(names = "--health-start-interval", paramLabel = "TIME", description = "Time between two health checks in the start period. Default: 5s.")
     private @Nullable String startInterval;
 
-    @Option(names = "--no-healthcheck", description = "No check, also if the image has one.")
+    @Option(names = "--no-healthcheck", description = "Disable the health check, even if the image has one.")
     private boolean none;
 
     void mergeInto(ServiceSpec.Builder spec) {

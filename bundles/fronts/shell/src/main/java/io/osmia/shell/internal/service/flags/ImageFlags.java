@@ -26,10 +26,10 @@ public final class ImageFlags {
     @Option(names = "--with-registry-auth", description = "Store the credentials of 'docker login' or 'podman login' in the service, in place of those of 'osmia registry login'.")
     private boolean withAuth;
 
-    @Option(names = "--without-registry-auth", description = "Remove such credentials from the service.")
+    @Option(names = "--without-registry-auth", description = "Remove the stored registry credentials from the service.")
     private boolean withoutAuth;
 
-    @Option(names = "--no-resolve-image", description = "Do not ask the registry for the digest and the platforms of the image.")
+    @Option(names = "--no-resolve-image", description = "Do not query the registry for the digest and the platforms of the image.")
     private boolean noResolve;
 
     /**

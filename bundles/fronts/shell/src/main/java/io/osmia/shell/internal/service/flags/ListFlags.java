@@ -65,13 +65,13 @@ final class ListFlags {
                         "Environment from a file with KEY=VALUE in each line; --env overrides it. Repeatable.")
                 .flags("-e --env", "--env-add", "KEY[=VALUE]",
                         (words, session) -> EntryText.environment(words, session.surroundings().environment()),
-                        "Environment; replaces all. Without a value: the value in your environment. Repeatable.")
+                        "Environment variable; replaces all. Without a value: the value in your environment. Repeatable.")
                 .remove("--env-rm", "KEY").unique());
         lists.add(new SpecList<Ulimit>(PROGRAM, "ulimit", Ulimit::getName,
                 spec -> container(spec).getUlimitsList(),
                 (spec, all, _) -> container(spec).clearUlimits().addAllUlimits(all))
                 .flags("--ulimit", "--ulimit-add", "NAME=SOFT[:HARD]", each(EntryText::ulimit),
-                        "Process limit; replaces all. Repeatable.")
+                        "Ulimit; replaces all. Repeatable.")
                 .remove("--ulimit-rm", "NAME"));
     }
 
@@ -102,13 +102,13 @@ final class ListFlags {
                 spec -> container(spec).getMountsList(),
                 (spec, all, _) -> container(spec).clearMounts().addAllMounts(all))
                 .flags("--bind", "--bind-add", "SRC:DST[:ro]", each(MountText::bind),
-                        "Path of the node inside the container. Repeatable.")
+                        "Bind mount a path of the node into the container. Repeatable.")
                 .flags("--volume", "--volume-add", "[NAME:]DST[:ro]", each(MountText::volume),
-                        "Volume inside the container. Repeatable.")
+                        "Mount a volume into the container. Repeatable.")
                 .flags("--tmpfs", "--tmpfs-add", "DST[:OPTIONS]", each(MountText::tmpfs),
-                        "Folder in memory; options: size=64m,mode=1777,ro,rw,exec,noexec. Repeatable.")
+                        "Mount a tmpfs; options: size=64m,mode=1777,ro,rw,exec,noexec. Repeatable.")
                 .flags("--mount", "--mount-add", "type=TYPE,src=SRC,dst=DST", each(MountFields::parse),
-                        "Mount as Docker writes it. TYPE: volume (default), bind, tmpfs, or cluster for a volume of the cluster (src=group:NAME: any of a group). Repeatable.",
+                        "Mount in Docker's syntax. TYPE: volume (default), bind, tmpfs, or cluster for a volume of the cluster (src=group:NAME: any of a group). Repeatable.",
                         "Further fields: " + MountFields.OPTIONS + ".")
                 .remove("--mount-rm", "DST")
                 .keeping((mount, given) -> given.stream().noneMatch(one -> one.getType() == mount.getType())));
@@ -139,16 +139,16 @@ final class ListFlags {
                 (spec, all, _) -> spec.getTaskBuilder().clearNetworks().addAllNetworks(all))
                 .flags("--network", "--network-add", "NETWORK",
                         (words, session) -> NetworkText.parse(words, session.client()),
-                        "Network of the tasks, or host or bridge; replaces all. Repeatable. With further names, or an address of its own:",
+                        "Network of the tasks, or host or bridge; replaces all. Repeatable. With aliases or a fixed address:",
                         "  name=NETWORK,alias=NAME,ip=ADDRESS")
                 .removeFirst("--network-rm", "NETWORK", EndpointFlags::removeNetwork).unique());
         lists.add(new SpecList<>(ENDPOINT, "port", EndpointFlags::key, EndpointFlags::ports, EndpointFlags::setPorts)
                 .flags("-p --publish", "--publish-add", "[PORT:]TARGET",
                         (words, _) -> words.stream().flatMap(PortText::parse).toList(),
-                        "Port of every node that leads to one of the tasks, such as 8080:80, 53:53/udp, 8000-8009:8000-8009 or 127.0.0.1:8080:80; replaces all. Repeatable. On the nodes of the tasks alone:",
+                        "Publish a port on every node, such as 8080:80, 53:53/udp, 8000-8009:8000-8009 or 127.0.0.1:8080:80; replaces all. Repeatable. Only on the nodes that run a task:",
                         "  published=8080,target=80,mode=host")
                 .flags("--ports", "", "NAME:TARGET[:PORT]", each(text -> new Binding(PortText.named(text), List.of())),
-                        "The same with mode=host, as swarmctl writes it.")
+                        "Like --publish with mode=host, in the syntax of swarmctl.")
                 .removeFirst("--publish-rm", "[PORT:]TARGET", (all, word, _) -> EndpointFlags.removePort(all, word)));
     }
 
@@ -156,7 +156,7 @@ final class ListFlags {
         lists.add(dns("name server", DNSConfig::getNameserversList,
                 (dns, all) -> dns.clearNameservers().addAllNameservers(all))
                 .flags("--dns", "--dns-add", "ADDRESS", (words, _) -> words,
-                        "Name server for names outside the cluster; replaces all. Repeatable. Default: those of the node.")
+                        "DNS server for names outside the cluster; replaces all. Repeatable. Default: those of the node.")
                 .remove("--dns-rm", "ADDRESS"));
         lists.add(dns("search domain", DNSConfig::getSearchList, (dns, all) -> dns.clearSearch().addAllSearch(all))
                 .flags("--dns-search", "--dns-search-add", "DOMAIN", (words, _) -> words,
@@ -181,7 +181,7 @@ final class ListFlags {
                             role.getValue()));
                 })
                 .flags("--role", "--role-add", "NAME=PROBE", EntryText.pairs("role"),
-                        "The name NAME.SERVICE leads to the tasks that pass this probe, as in primary=http://:8008/primary; replaces all. Repeatable.")
+                        "The name NAME.SERVICE resolves to the tasks that pass this probe, as in primary=http://:8008/primary; replaces all. Repeatable.")
                 .remove("--role-rm", "NAME").clearable());
     }
 
@@ -204,14 +204,14 @@ final class ListFlags {
                 spec -> placement(spec).getConstraintsList(),
                 (spec, all, _) -> placement(spec).clearConstraints().addAllConstraints(all))
                 .flags("--constraint", "--constraint-add", "EXPRESSION", (words, _) -> words,
-                        "Such as node.role==manager; replaces all. Repeatable.")
+                        "Placement constraint, such as node.role==manager; replaces all. Repeatable.")
                 .remove("--constraint-rm", "EXPRESSION",
                         (all, word, _) -> all.removeIf(one -> withoutBlanks(one).equals(withoutBlanks(word)))));
         lists.add(new SpecList<PlacementPreference>(PLACEMENT, "placement preference", PlacementFlags::text,
                 spec -> placement(spec).getPreferencesList(),
                 (spec, all, _) -> placement(spec).clearPreferences().addAllPreferences(all))
                 .flags("--placement-pref", "--placement-pref-add", "spread=LABEL", each(PlacementFlags::preference),
-                        "Such as spread=node.labels.zone: as many tasks for each value of the label; replaces all. Repeatable.")
+                        "Placement preference, such as spread=node.labels.zone to spread tasks evenly over zones; replaces all. Repeatable.")
                 .remove("--placement-pref-rm", "spread=LABEL"));
     }
 

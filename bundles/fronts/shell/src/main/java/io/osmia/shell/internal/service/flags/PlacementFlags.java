@@ -18,7 +18,7 @@ public final class PlacementFlags {
     private static final String EXAMPLE = "spread=node.labels.zone";
     private static final Pattern LABEL = Pattern.compile("(?i)(node|engine)\\.labels\\..+");
 
-    @Option(names = "--replicas-max-per-node", paramLabel = "N", description = "Most replicas on one node. 0: no limit.")
+    @Option(names = "--replicas-max-per-node", paramLabel = "N", description = "Maximum number of replicas per node. 0: no limit.")
     private @Nullable String maxReplicas;
 
     void mergeInto(ServiceSpec.Builder spec) {

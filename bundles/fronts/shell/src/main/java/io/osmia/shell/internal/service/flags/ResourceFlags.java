@@ -22,14 +22,14 @@ final class ResourceFlags {
     private @Nullable String memoryReservation;
 
     @Option(names = {"--cpu-limit",
-        "--limit-cpu"}, paramLabel = "CORES", description = "Cores that a task may use, such as 0.5.")
+        "--limit-cpu"}, paramLabel = "CORES", description = "CPUs that a task may use, such as 0.5.")
     private @Nullable String cpuLimit;
 
     @Option(names = {"--cpu-reservation",
-        "--reserve-cpu"}, paramLabel = "CORES", description = "Cores to reserve for each task.")
+        "--reserve-cpu"}, paramLabel = "CORES", description = "CPUs to reserve for each task.")
     private @Nullable String cpuReservation;
 
-    @Option(names = "--limit-pids", paramLabel = "N", description = "Processes that a task may have. 0: no limit.")
+    @Option(names = "--limit-pids", paramLabel = "N", description = "Maximum number of processes per task. 0: no limit.")
     private @Nullable String pidsLimit;
 
     void mergeInto(ServiceSpec.Builder spec) {

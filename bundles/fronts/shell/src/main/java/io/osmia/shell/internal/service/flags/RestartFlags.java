@@ -12,16 +12,16 @@ import picocli.CommandLine.Option;
 @Heading("Restarts")
 final class RestartFlags {
 
-    @Option(names = "--restart-condition", paramLabel = "any|failure|none", description = "When to restart; on-failure is the same as failure. Default: any.")
+    @Option(names = "--restart-condition", paramLabel = "any|failure|none", description = "When to restart a task; on-failure is the same as failure. Default: any.")
     private @Nullable String condition;
 
     @Option(names = "--restart-delay", paramLabel = "TIME", description = "Delay before a restart. Default: 5s.")
     private @Nullable String delay;
 
-    @Option(names = "--restart-max-attempts", paramLabel = "N", description = "Most restarts of a slot. 0: no limit (default).")
+    @Option(names = "--restart-max-attempts", paramLabel = "N", description = "Maximum number of restarts per replica. 0: no limit (default).")
     private @Nullable String maxAttempts;
 
-    @Option(names = "--restart-window", paramLabel = "TIME", description = "Period in which restarts are counted. 0s: no limit.")
+    @Option(names = "--restart-window", paramLabel = "TIME", description = "Window in which restarts are counted. 0s: no limit.")
     private @Nullable String window;
 
     void mergeInto(ServiceSpec.Builder spec) {

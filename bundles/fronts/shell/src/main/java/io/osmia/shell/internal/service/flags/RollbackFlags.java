@@ -10,23 +10,23 @@ import picocli.CommandLine.Option;
 @Heading("Rollbacks")
 final class RollbackFlags {
 
-    @Option(names = "--rollback-parallelism", paramLabel = "N", description = "Tasks that are replaced at once. 0: all. Default: 1.")
+    @Option(names = "--rollback-parallelism", paramLabel = "N", description = "Number of tasks that are replaced at once. 0: all. Default: 1.")
     private @Nullable String parallelism;
 
     @Option(names = "--rollback-delay", paramLabel = "TIME", description = "Delay before the next tasks are replaced. Default: 0s.")
     private @Nullable String delay;
 
     @Option(names = {"--rollback-on-failure",
-        "--rollback-failure-action"}, paramLabel = "pause|continue", description = "What to do when tasks fail again. Default: pause.")
+        "--rollback-failure-action"}, paramLabel = "pause|continue", description = "What to do when tasks fail during a rollback. Default: pause.")
     private @Nullable String onFailure;
 
     @Option(names = "--rollback-order", paramLabel = "stop-first|start-first", description = "Whether the old task stops first, or the new task starts first. Default: stop-first.")
     private @Nullable String order;
 
-    @Option(names = "--rollback-monitor", paramLabel = "TIME", description = "How long a task is watched for failing. Default: 5s.")
+    @Option(names = "--rollback-monitor", paramLabel = "TIME", description = "How long a task is monitored for failure. Default: 5s.")
     private @Nullable String monitor;
 
-    @Option(names = "--rollback-max-failure-ratio", paramLabel = "RATIO", description = "Share of the tasks that may fail, from 0 to 1. Default: 0.")
+    @Option(names = "--rollback-max-failure-ratio", paramLabel = "RATIO", description = "Fraction of the tasks that may fail, from 0 to 1. Default: 0.")
     private @Nullable String maxFailureRatio;
 
     boolean isGiven() {

@@ -186,7 +186,7 @@ public final class ServiceFlags {
     private void requireNoUpdatesOfJobs(ServiceSpec.Builder spec) {
         if ((spec.hasReplicatedJob() || spec.hasGlobalJob()) && (update.isGiven() || rollback.isGiven())) {
             throw Failure
-                    .usage("--update-* and --rollback-* are not for jobs: a change of a job runs it again as a whole");
+                    .usage("--update-* and --rollback-* do not apply to jobs: an update runs the whole job again");
         }
     }
 }

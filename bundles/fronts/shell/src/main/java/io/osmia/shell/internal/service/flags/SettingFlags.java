@@ -52,7 +52,7 @@ final class SettingFlags {
         return setting.sentence()
                 + (setting.type().words().isEmpty() ? " Example: '" + setting.example() + "'." : "")
                 + (setting.flag().kind() == Kind.REPEATED ? " Repeatable; replaces all." : "")
-                + (usual.isEmpty() ? " An empty value: none." : " Default: " + usual + ".");
+                + (usual.isEmpty() ? " An empty value removes it." : " Default: " + usual + ".");
     }
 
     /** The text of the setting's flag, if the user has given it. */

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Heading(ServiceSettings.UPDATES)
 final class UpdateFlags {
 
-    @Option(names = "--update-parallelism", paramLabel = "N", description = "Tasks that are replaced at once. 0: all. Default: 1.")
+    @Option(names = "--update-parallelism", paramLabel = "N", description = "Number of tasks that are replaced at once. 0: all. Default: 1.")
     private @Nullable String parallelism;
 
     @Option(names = "--update-delay", paramLabel = "TIME", description = "Delay before the next tasks are replaced. Default: 0s.")
@@ -23,13 +23,13 @@ final class UpdateFlags {
         "--update-failure-action"}, paramLabel = "pause|continue|rollback", description = "What to do when new tasks fail. Default: pause.")
     private @Nullable String onFailure;
 
-    @Option(names = "--update-order", paramLabel = "ORDER", description = "stop-first (default): the old task stops first. start-first: the new task starts first. auto (default with a route): start-first without data, if there is room. blue-green: all new tasks start without traffic, and 'service promote' moves it.")
+    @Option(names = "--update-order", paramLabel = "ORDER", description = "stop-first (default): the old task stops first. start-first: the new task starts first. auto (default with a route): start-first for a service without data, if there is room. blue-green: all new tasks start without traffic, and 'service promote' switches the traffic.")
     private @Nullable String order;
 
-    @Option(names = "--update-monitor", paramLabel = "TIME", description = "How long a new task is watched for failing. Default: 5s.")
+    @Option(names = "--update-monitor", paramLabel = "TIME", description = "How long a new task is monitored for failure. Default: 5s.")
     private @Nullable String monitor;
 
-    @Option(names = "--update-max-failure-ratio", paramLabel = "RATIO", description = "Share of the tasks that may fail, from 0 to 1. Default: 0.")
+    @Option(names = "--update-max-failure-ratio", paramLabel = "RATIO", description = "Fraction of the tasks that may fail, from 0 to 1. Default: 0.")
     private @Nullable String maxFailureRatio;
 
     boolean isGiven() {

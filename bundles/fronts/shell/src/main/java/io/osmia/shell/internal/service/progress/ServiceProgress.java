@@ -17,7 +17,7 @@ final class ServiceProgress {
     private static final int SLOTS_AT_MOST = 20;
 
     /** Tells a user at a prompt that leaving is harmless. */
-    static final String CTRL_C_HINT = "still trying; Ctrl-C ends the waiting and leaves the service as it is";
+    static final String CTRL_C_HINT = "still trying; Ctrl-C stops waiting and leaves the service as it is";
 
     private final PrintStream err;
     private final String prefix;

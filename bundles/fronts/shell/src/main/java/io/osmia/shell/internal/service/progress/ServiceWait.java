@@ -65,15 +65,15 @@ public final class ServiceWait {
                 }
             }
             case AWAITING_PROMOTION -> progress.show("'osmia service promote " + name
-                    + "' continues the update, 'osmia service rollback " + name + "' takes it back", List.of());
+                    + "' continues the update, 'osmia service rollback " + name + "' rolls it back", List.of());
             case PAUSED -> throw Failure
                     .notUpdated("update of service " + name + " paused: " + why + see + ", then update it again");
             case ROLLED_BACK ->
                 throw Failure.notUpdated("update of service " + name + " was rolled back: " + why + see);
             case ENDED -> throw Failure.refused((state.getJob()
                     ? "job " + name + " has ended with " + count(state)
-                            + ", and its restart policy starts no other task: " + tasks(state) + more(state)
-                    : "service " + name + " has ended and its restart policy starts no other task: " + tasks(state))
+                            + ", and its restart policy does not restart it: " + tasks(state) + more(state)
+                    : "service " + name + " has exited and its restart policy does not restart it: " + tasks(state))
                     + see);
             case TIMED_OUT -> throw Failure.timedOut(
                     (state.getJob() ? "job " + name + " is not complete" : "service " + name + " has not converged")
@@ -89,7 +89,7 @@ public final class ServiceWait {
                     : Long.divideUnsigned(state.getDesired(), 10);
             progress.show(
                     count(state.toBuilder().setDone(state.getDone() / step * step).build())
-                            + (state.getEarlierRunActive() ? "; tasks of the run before have to stop first" : ""),
+                            + (state.getEarlierRunActive() ? "; tasks of the previous run have to stop first" : ""),
                     waiting.stream().filter(task -> task.getState() != TaskState.RUNNING).toList());
         } else if (awaitsPromotion(state)) {
             progress.show(state.getUpdateStatus().getMessage(), List.of());
@@ -120,13 +120,13 @@ public final class ServiceWait {
             return "; the update waits: " + state.getStopVeto();
         }
         if (state.getState() == State.CONVERGED) {
-            return "; they have not run long enough yet to be sure of them";
+            return "; their monitor period has not ended yet";
         }
         if (state.getState() != State.ENDED && state.getWaitingCount() > 0) {
             return "; missing: " + tasks(state) + more(state);
         }
         return "; missing: "
-                + (state.getEarlierRunActive() ? "tasks of the run before have not stopped yet"
+                + (state.getEarlierRunActive() ? "tasks of the previous run have not stopped yet"
                         : "tasks not created yet");
     }
 

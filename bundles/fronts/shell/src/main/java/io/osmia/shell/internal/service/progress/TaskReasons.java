@@ -26,7 +26,7 @@ final class TaskReasons {
         }
         return state + switch (task.getPreviousState()) {
             case FAILED, REJECTED -> ", after one that failed" + detail(TaskTexts.why(task.getPreviousErr()));
-            case COMPLETE -> ", after one that ended by itself";
+            case COMPLETE -> ", after one that exited";
             default -> detail(task.getMessage());
         };
     }

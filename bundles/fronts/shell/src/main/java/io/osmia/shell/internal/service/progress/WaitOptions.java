@@ -18,7 +18,7 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code --wait}. */
 public final class WaitOptions {
 
-    @Option(names = "--wait", description = "Wait until all tasks of the newest specification run, and have done so for the monitor period of updates; for a job, until it is complete. Shows the progress, and why tasks do not run.")
+    @Option(names = "--wait", description = "Wait until all tasks are up to date and have run for the update monitor period; for a job, until it is complete. Shows the progress, and why tasks do not run.")
     private boolean wait;
 
     @Option(names = {"-d",
