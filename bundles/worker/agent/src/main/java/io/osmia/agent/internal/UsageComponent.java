@@ -50,7 +50,7 @@ public final class UsageComponent implements NodeUsage {
         if (offer.executor() instanceof TaskStatistics statistics) {
             return statistics.usage(handle);
         }
-        throw ExecutorException.permanent("executor " + handle.executorKind() + " has no statistics");
+        throw ExecutorException.permanent("executor " + handle.executorKind() + " does not report statistics");
     }
 
     @Override

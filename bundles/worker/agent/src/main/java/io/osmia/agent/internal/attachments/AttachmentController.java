@@ -46,7 +46,7 @@ final class AttachmentController implements TaskController, OwnNamespace {
         List<OtherContainers> present = engines.get();
         if (present.isEmpty()) {
             throw ExecutorException
-                    .temporary("container " + container + ": no container engine of this node can be asked");
+                    .temporary("container " + container + ": no container engine of this node is reachable");
         }
         for (OtherContainers engine : present) {
             Optional<Running> found = engine.running(container);

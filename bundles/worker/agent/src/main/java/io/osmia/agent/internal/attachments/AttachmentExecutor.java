@@ -45,7 +45,7 @@ public final class AttachmentExecutor implements Executor {
                 KIND,
                 version,
                 available,
-                available ? "" : "no container engine of this node can be asked",
+                available ? "" : "no container engine of this node is reachable",
                 Set.of(),
                 Set.of(KIND),
                 Set.of("command", "networks"),

@@ -61,7 +61,7 @@ final class AttachedProgram implements TaskExec.Session {
     static AttachedProgram start(OneOffTask task, Executor executor, TerminalSize size) throws ExecutorException {
         if (!(executor instanceof EngineSocket engine && engine.engineSocket().orElse(null) instanceof Path socket)) {
             throw ExecutorException.permanent("task " + task.task().getId()
-                    + " is no container of an engine on a unix socket; use 'osmia stack exec'");
+                    + " is not a container of an engine on a unix socket; use 'osmia stack exec'");
         }
         try {
             AttachedProgram program = new AttachedProgram(task, socket,

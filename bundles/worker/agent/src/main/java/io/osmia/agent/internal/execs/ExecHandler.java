@@ -161,7 +161,7 @@ final class ExecHandler implements ClientResponseObserver<ExecOutput, ExecInput>
         }
         if (!(offer.executor() instanceof TaskExec exec)) {
             throw ExecutorException.permanent(
-                    "executor " + handle.executorKind() + " cannot run programs beside a task");
+                    "executor " + handle.executorKind() + " does not support exec");
         }
         ExecRequest request = new ExecRequest(
                 start.getCommandList(), start.getEnvList(), start.getDir(), start.getUser(), start.getTty(),

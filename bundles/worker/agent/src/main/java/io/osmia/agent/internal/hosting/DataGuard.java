@@ -159,7 +159,7 @@ public final class DataGuard {
             List<String> contested = EngineMounts.mounted(other, true)
                     .filter(name -> names.contains(name) && !allowed.contains(name)).toList();
             if (!contested.isEmpty() && !isAskedFor(labels, wanted)) {
-                throw new OtherWriterException("it waits until container " + EngineMounts.name(other)
+                throw new OtherWriterException("the task waits until container " + EngineMounts.name(other)
                         + " has stopped, which writes " + NamedVolumes.text(contested) + "; " + VolumeWriters.REMEDY);
             }
         }

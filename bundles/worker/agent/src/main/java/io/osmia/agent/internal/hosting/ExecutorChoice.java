@@ -56,7 +56,7 @@ public final class ExecutorChoice {
     public String lack(Task task) {
         Optional<ExecutorDescription> choice = choice(task);
         return choice.filter(chosen -> !chosen.available())
-                .map(chosen -> "executor " + chosen.kind() + " takes no work at the moment, waiting for it: "
+                .map(chosen -> "executor " + chosen.kind() + " is unavailable, waiting for it: "
                         + chosen.message())
                 .orElseGet(() -> lack(choice.map(ExecutorDescription::kind).orElse("")));
     }

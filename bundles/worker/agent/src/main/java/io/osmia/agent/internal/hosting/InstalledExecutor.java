@@ -51,7 +51,7 @@ public final class InstalledExecutor {
     private @Nullable ExecutorDescription described;
     private long describedAt;
     private boolean describing;
-    private boolean complained;
+    private String describeFailure = "";
 
     /**
      * @param bundle id of the bundle that the executor comes from
@@ -110,12 +110,12 @@ public final class InstalledExecutor {
             describing = true;
         }
         try {
-            @Nullable ExecutorDescription now = ask("describe", PROMPT, describer::run, executor::describe);
-            complain(now == null ? "it describes itself as null" : "");
+            @Nullable ExecutorDescription now = ask("describe()", PROMPT, describer::run, executor::describe);
+            complain(now == null ? "describe() returned null" : "");
             described(now);
         } catch (NoThreadException e) {
             // The executor was not called, so its last description stays valid.
-            LOG.warn("executor {} was not asked to describe itself: {}", this, e.getMessage());
+            LOG.warn("describe() of executor {} was not called: {}", this, e.getMessage());
         } catch (ExecutorException e) {
             complain(ExecutorCall.text(e));
             described(null);
@@ -137,12 +137,17 @@ public final class InstalledExecutor {
         describedAt = RunningTime.nanos();
     }
 
+    /** Why the last call of describe() failed; empty if none has failed since the last success. */
+    public synchronized Optional<String> describeFailure() {
+        return Optional.of(describeFailure).filter(why -> !why.isEmpty());
+    }
+
     /** Logs, once, that the executor cannot describe itself. */
     private synchronized void complain(String why) {
-        if (!why.isEmpty() && !complained) {
-            LOG.error("executor {} cannot describe itself and gets no work: {}", this, why);
+        if (!why.isEmpty() && describeFailure.isEmpty()) {
+            LOG.error("executor {} failed to start and gets no tasks: {}", this, why);
         }
-        complained = !why.isEmpty();
+        describeFailure = why;
     }
 
     /**
@@ -193,7 +198,7 @@ public final class InstalledExecutor {
             call.cancel();
             giveUpAfter(RETURN, call);
             throw new ExecutorException(
-                    this + " does not answer: " + what + " took longer than " + bound.toMillis() + " ms",
+                    this + " does not answer: " + what + " timed out after " + bound.toMillis() + " ms",
                     true);
         }
         return call.outcome();
@@ -230,7 +235,7 @@ public final class InstalledExecutor {
             lost.remove(call);
         } else {
             LOG.error(
-                    "executor {} ignores being interrupted in {}: its thread is left behind, and it gets no work until"
+                    "executor {} ignores being interrupted in {}: its thread is left behind, and it gets no tasks until"
                             + " that call returns or the executor is replaced",
                     this, call);
         }
@@ -239,7 +244,7 @@ public final class InstalledExecutor {
     /** Why the executor must not be called now; empty when it may be called. */
     Optional<String> trouble() {
         return lost.stream().findAny().map(call -> "executor " + this + " does not return from " + call
-                + "; it gets no work until it does or is replaced");
+                + "; it gets no tasks until it does or is replaced");
     }
 
     @Override

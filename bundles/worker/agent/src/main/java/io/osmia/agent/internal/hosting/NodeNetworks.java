@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeNetworks {
 
     private static final String UNTOLD =
-            "this cluster's managers are SwarmKit's, which do not tell nodes of Osmia about networks";
+            "this cluster's managers run SwarmKit, which does not send networks to Osmia nodes";
 
     private volatile @Nullable TaskNetworks present;
     private volatile boolean untold;
@@ -67,7 +67,7 @@ public final class NodeNetworks {
             return UNTOLD;
         }
         TaskNetworks networks = present;
-        return networks == null ? "they have not started" : networks.objection();
+        return networks == null ? "the node's networks have not started" : networks.objection();
     }
 
     /** The labels of {@link TaskNetworks#labels}, for the node's description. */

@@ -263,8 +263,10 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         }
         if (e.removed()) {
             if (said.add(REMOVED)) {
-                LOG.error("node {} was removed from the cluster, its managers refuse it ({}); its tasks run on until"
-                        + " 'osmia node leave' ends them", nodeId, e.why());
+                LOG.error(
+                        "node {} was removed from the cluster, its managers refuse it ({}); its tasks keep running until"
+                                + " 'osmia node leave' stops them",
+                        nodeId, e.why());
             }
         } else {
             trouble(e.why());

@@ -29,7 +29,7 @@ final class ImagePruner {
     private static final Duration FRESH = Duration.ofSeconds(30);
 
     private static final int BATCH = 16;
-    private static final String OF_TASK = "a task has it";
+    private static final String OF_TASK = "a task uses it";
 
     private final ImageLedger ledger;
     private final Supplier<List<Task>> tasks;
@@ -96,9 +96,9 @@ final class ImagePruner {
                 if (!Collections.disjoint(ofTasks, image.getNamesList())) {
                     image.setKept(OF_TASK);
                 } else if (ofContainers.contains(image.getId())) {
-                    image.setKept("a container has it");
+                    image.setKept("a container uses it");
                 } else if (!recorded.getNamesList().containsAll(found.getNamesList())) {
-                    image.setKept("somebody else has given it a name");
+                    image.setKept("it was tagged outside of Osmia");
                 } else if (Duration.between(Times.of(image.getPulled()), clock.now()).abs().compareTo(FRESH) < 0) {
                     image.setKept("it was pulled less than " + FRESH.toSeconds() + " s ago");
                 }

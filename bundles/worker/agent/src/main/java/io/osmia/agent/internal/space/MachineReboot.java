@@ -35,7 +35,7 @@ final class MachineReboot {
                 .build();
         if (boot.getId().equals(bootId) && boot.getRefusal().isEmpty()) {
             if (isInstalling()) {
-                throw new IOException("its package manager is at work");
+                throw new IOException("its package manager is running");
             }
             ProgramResult result = Program.of("systemctl", "reboot").runUninterruptibly(TIME_LIMIT);
             if (!result.succeeded()) {

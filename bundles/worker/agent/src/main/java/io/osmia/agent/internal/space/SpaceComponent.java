@@ -59,28 +59,28 @@ public final class SpaceComponent implements TaskLeftovers {
     /** Settings, file {@code conf/io.osmia.space.cfg}. */
     @ObjectClassDefinition(name = "Space", description = "The disks and the memory of this node")
     @interface Config {
-        @AttributeDefinition(description = "Use of the engine's disk above which images are removed; 100 for never", min = "0", max = "100")
+        @AttributeDefinition(description = "Disk usage of the engine above which unused images are removed; 100 for never", min = "0", max = "100")
         int prune_percent() default 80;
 
         @AttributeDefinition(description = "Share of a disk that must be free for new tasks", min = "0", max = "100")
         int disk_reserve_percent() default 5;
 
-        @AttributeDefinition(description = "Upper limit of that share", min = "0")
+        @AttributeDefinition(description = "Upper limit of the disk space that must be free", min = "0")
         long disk_reserve_bytes() default 1L << 30;
 
         @AttributeDefinition(description = "Share of the memory that should be available", min = "0", max = "100")
         int memory_reserve_percent() default 5;
 
-        @AttributeDefinition(description = "Upper limit of that share", min = "0")
+        @AttributeDefinition(description = "Upper limit of the memory that should be available", min = "0")
         long memory_reserve_bytes() default 256L << 20;
 
-        @AttributeDefinition(description = "Available memory below which a task above its reservation is killed; -1 for only while tasks stall, 0 for never", min = "-1")
+        @AttributeDefinition(description = "Available memory below which a task that exceeds its reservation is killed; -1 for only while tasks stall, 0 for never", min = "-1")
         long memory_evict_bytes() default -1;
 
         @AttributeDefinition(description = "Seconds between measurements of CPU, memory and I/O pressure; 0 for none", min = "0")
         int pressure_seconds() default 15;
 
-        @AttributeDefinition(description = "Minutes for which the output of a task that was scaled away stays", min = "0")
+        @AttributeDefinition(description = "Minutes for which the logs of a task are kept after scaling down", min = "0")
         int output_minutes() default 24 * 60;
     }
 

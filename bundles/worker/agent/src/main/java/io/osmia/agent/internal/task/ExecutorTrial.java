@@ -98,7 +98,8 @@ final class ExecutorTrial implements PluginTrials.Trial {
         // With a cached description of the former executor, the candidate would be blamed for an engine that has just stopped.
         ExecutorDescription description = executor.describeNow().orElse(null);
         if (description == null || !description.available()) {
-            return all(groups, description == null ? "its executor cannot describe itself" : description.message());
+            return all(groups, description == null ? "its executor failed to start: describe() failed or timed out"
+                    : description.message());
         }
         ExecutorRegistry.Offer offer = new ExecutorRegistry.Offer(executor, description);
         try {

@@ -55,7 +55,7 @@ public final class HandOver implements ExecutorExchange {
         TaskHandle first = strange.getFirst().handle();
         return Optional.of("it recovers handles of version " + text(handleVersions) + ", and task " + first.taskId()
                 + " has one of version " + first.version() + others(strange.size())
-                + "; install a version that knows it, or end those tasks first");
+                + "; install a version that supports it, or stop those tasks first");
     }
 
     private static String text(Set<Integer> versions) {
@@ -168,7 +168,8 @@ public final class HandOver implements ExecutorExchange {
         private Optional<String> refusal(InstalledExecutor newcomer, long deadline) throws InterruptedException {
             Optional<ExecutorDescription> description = newcomer.describe();
             if (description.isEmpty()) {
-                return Optional.of("it cannot describe itself; the node's log says why");
+                return Optional.of("the executor failed to start: "
+                        + newcomer.describeFailure().orElse("describe() has not returned"));
             }
             if (!description.get().kind().equals(kind)) {
                 return Optional.of("it is of kind " + description.get().kind() + ", and its manifest says " + kind);

@@ -96,7 +96,8 @@ final class RecoveryCheck {
                 return Optional.empty();
             } catch (ExecutorException e) {
                 if (!e.temporary() || deadline - RunningTime.nanos() < PAUSE.toNanos()) {
-                    return Optional.of("it cannot list workloads, as the former one could: " + ExecutorCall.text(e));
+                    return Optional
+                            .of("it cannot list workloads, as the previous executor could: " + ExecutorCall.text(e));
                 }
             }
             TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
@@ -153,10 +154,10 @@ final class RecoveryCheck {
         return switch (found) {
             case null -> new Answer(one, Optional.of("it recovers " + named(handle) + " as null"), false);
             case Recovery.Unknown(String why) -> new Answer(one, had
-                    ? Optional.of("it cannot say what became of " + named(handle) + ": " + why)
+                    ? Optional.of("it cannot report the state of " + named(handle) + ": " + why)
                     : Optional.empty(), true);
             case Recovery.Gone() -> new Answer(one, had && one.runs()
-                    ? Optional.of("it does not find " + named(handle) + ", which the former one had")
+                    ? Optional.of("it does not find " + named(handle) + ", which the previous executor had")
                     : Optional.empty(), false);
             case Recovery.Running() when replaces && one.runs() -> observe(one, had);
             default -> new Answer(one, Optional.empty(), false);

@@ -332,7 +332,7 @@ final class TaskLifecycle {
     private boolean waitsForAdmission() {
         boolean waits = !context.mayStart().getAsBoolean();
         if (waits) {
-            known.complain("waits until a manager has accepted this machine");
+            known.complain("waits until a manager has confirmed this node's identity");
         }
         return waits;
     }
@@ -410,7 +410,8 @@ final class TaskLifecycle {
 
     private InstalledExecutor executor() throws ExecutorException {
         return lease.installed()
-                .orElseThrow(() -> ExecutorException.temporary("its executor has left, waiting for it"));
+                .orElseThrow(
+                        () -> ExecutorException.temporary("its executor was uninstalled, waiting for a replacement"));
     }
 
     private NodeNetworks networks() {

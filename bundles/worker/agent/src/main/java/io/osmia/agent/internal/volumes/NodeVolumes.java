@@ -312,10 +312,10 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
 
     private static String lack(@Nullable Entry entry) {
         if (entry == null) {
-            return "this node may not have it yet";
+            return "it is not assigned to this node yet";
         }
         if (!entry.wanted) {
-            return "it is being taken from this node";
+            return "it is being unpublished from this node";
         }
         return entry.trouble.isEmpty() ? "its driver still publishes it" : entry.trouble;
     }

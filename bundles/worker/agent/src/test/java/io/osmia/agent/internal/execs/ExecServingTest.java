@@ -234,7 +234,7 @@ class ExecServingTest {
         Ran another = new Ran("t1", "sleep", "1000");
         Awaitility.await("it runs").until(() -> executor.started.getLast().isAlive());
         leader.stop();
-        assertThat(another.refusal()).contains("UNAVAILABLE", "this manager does not lead any more");
+        assertThat(another.refusal()).contains("UNAVAILABLE", "this manager is no longer the leader");
         assertThat(executor.started.getLast().waitFor(10, TimeUnit.SECONDS)).isTrue();
     }
 
@@ -247,6 +247,6 @@ class ExecServingTest {
         task("t2", "n1", TaskState.COMPLETE);
         assertThat(new Ran("t2", "true").refusal()).contains("task t2 is COMPLETE");
         task("t3", "stock", TaskState.RUNNING);
-        assertThat(new Ran("t3", "true").refusal()).contains("runs something else than Osmia");
+        assertThat(new Ran("t3", "true").refusal()).contains("does not run Osmia");
     }
 }

@@ -141,7 +141,7 @@ class ExecutorRegistryTest {
         executors.add(docker);
         assertThat(runs("alpine")).isEqualTo("nobody");
         assertThat(host.choice().lack(container("alpine")))
-                .isEqualTo("executor docker takes no work at the moment, waiting for it: it is away");
+                .isEqualTo("executor docker is unavailable, waiting for it: it is away");
     }
 
     private static TaskHandle handle(String kind) {
@@ -157,7 +157,8 @@ class ExecutorRegistryTest {
     void workThatWaitsForAnExecutorThatHangsSaysSo() {
         executors.add(new DescribedExecutor("docker", true), 2);
         executors.of(Set.of(2L)).forEach(ExecutorRegistryTest::hang);
-        String hangs = "executor docker 1.0.0 does not return from start; it gets no work until it does or is replaced";
+        String hangs =
+                "executor docker 1.0.0 does not return from start; it gets no tasks until it does or is replaced";
         assertThat(runs("alpine")).isEqualTo("nobody");
         assertThat(host.choice().lack(container("alpine"))).isEqualTo(hangs);
         assertThat(host.choice().lack(handle("docker"))).isEqualTo(hangs);

@@ -33,6 +33,8 @@ public class FakeExecutor implements Executor, TaskOutput {
     volatile boolean detached;
     /** Whether listing the workloads fails. */
     volatile boolean listless;
+    /** Whether {@link #describe} throws. */
+    volatile boolean describeThrows;
     /** Whether the class of its controllers is missing. */
     volatile boolean broken;
     /** The thread that is blocked while creating a controller. */
@@ -101,6 +103,9 @@ public class FakeExecutor implements Executor, TaskOutput {
 
     @Override
     public ExecutorDescription describe() {
+        if (describeThrows) {
+            throw new IllegalStateException("no engine version");
+        }
         return new ExecutorDescription(
                 "process",
                 version,

@@ -230,13 +230,13 @@ class HandOverTest {
     @Test
     void oneThatDoesNotFindAWorkloadIsRefused() throws Exception {
         newcomer.recovery = new Recovery.Gone();
-        refused(BOUND, "it does not find the workload of task t, which the former one had (1 more)");
+        refused(BOUND, "it does not find the workload of task t, which the previous executor had (1 more)");
     }
 
     @Test
     void oneThatCannotSayWhatTheFormerOneKnewIsRefused() throws Exception {
         newcomer.recovery = new Recovery.Unknown("wrong socket");
-        refused(SHORT, "it cannot say what became of the workload of task t: wrong socket (1 more)");
+        refused(SHORT, "it cannot report the state of the workload of task t: wrong socket (1 more)");
     }
 
     @Test
@@ -251,7 +251,18 @@ class HandOverTest {
         try (Exchange exchange = leave()) {
             executors.add(newcomer, NEWCOMER);
             assertThat(exchange.takenOver(NEWCOMER, Duration.ZERO))
-                    .contains("it cannot list workloads, as the former one could: the engine is away");
+                    .contains("it cannot list workloads, as the previous executor could: the engine is away");
+        }
+    }
+
+    @Test
+    void oneWhoseDescribeFailsIsRefusedWithTheError() {
+        newcomer.describeThrows = true;
+        try (Exchange exchange = leave()) {
+            executors.add(newcomer, NEWCOMER);
+            assertThat(exchange.takenOver(NEWCOMER, BOUND)).hasValueSatisfying(
+                    text -> assertThat(text).startsWith("the executor failed to start: ")
+                            .contains("no engine version"));
         }
     }
 
@@ -273,7 +284,7 @@ class HandOverTest {
             }
             newcomer.stick("recover", true);
         });
-        refused(SHORT, "it cannot say what became of the workload of task t: wrong socket (1 more)");
+        refused(SHORT, "it cannot report the state of the workload of task t: wrong socket (1 more)");
         assertThat(sticking.join(BOUND)).isTrue();
         newcomer.free("recover");
     }
@@ -373,7 +384,7 @@ class HandOverTest {
         assertThat(handOver.objection("process", Set.of(3, 2)))
                 .contains(
                         "it recovers handles of version 2, 3, and task t has one of version 1 (1 more); install a version"
-                                + " that knows it, or end those tasks first");
+                                + " that supports it, or stop those tasks first");
         assertThat(handOver.workloads("process")).isEqualTo(2);
     }
 }

@@ -152,7 +152,7 @@ class WorkerInterruptionsTest extends WithWorker {
         worker = worker(Duration.ofMillis(20));
         worker.deferStarts();
         worker.start();
-        reports.awaitErrStarting("t", "waits until a manager has accepted this machine");
+        reports.awaitErrStarting("t", "waits until a manager has confirmed this node's identity");
         assertThat(machine.started()).isZero();
 
         worker.assign(Tasks.update(Tasks.task("t", TaskState.RUNNING)));
