@@ -65,6 +65,6 @@ public final class LastOutput implements LogListener {
 
     @Override
     public void gap(LogGap gap) {
-        gaps.add(gap instanceof LogGap.Reported(String reason) ? reason : "its node is not reachable");
+        gaps.add(gap instanceof LogGap.Reported(String reason) ? reason : "its node cannot be reached");
     }
 }
