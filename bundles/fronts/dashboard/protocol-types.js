@@ -56,8 +56,9 @@ const methods = [...swarmkit.nestedArray, ...osmia.nestedArray]
   .flatMap((service) => service.methodsArray ?? [])
   .filter(({ options }) => Object.keys(options ?? {}).some((option) => option.endsWith('client_role)')))
   .map((each) => method(`${each.parent.name}/${each.name}`, each.resolvedRequestType, each.resolvedResponseType));
-// The dashboard serves this method itself, in StackCall.
-methods.push(method('Page/Stack', osmia.get('PageStackRequest'), osmia.get('PageStackResponse')));
+// The dashboard serves these methods itself, in StackCall.
+for (const name of ['Page/Stack', 'Page/StackResult'])
+  methods.push(method(name, osmia.get('PageStackRequest'), osmia.get('PageStackResponse')));
 declare(osmia.get('OpaquePayload'));
 
 mkdirSync('target', { recursive: true });

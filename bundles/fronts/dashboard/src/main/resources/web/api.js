@@ -1,5 +1,6 @@
 // The gRPC API of the cluster, over one WebSocket. Messages are the JSON form of the protobuf messages;
 // protocol-types.js derives their types, the namespace Wire.
+import { explained } from './refusals.js';
 
 /** @typedef {{ name: string, role: 'viewer' | 'deployer' | 'operator', teams?: string[] }} User */
 /**
@@ -17,7 +18,18 @@ const SILENCE_MILLIS = 8000;
 const LONG_SILENCE_MILLIS = 15000;
 const BACKOFF_MILLIS = 60000;
 const TRANSIENT = ['UNAVAILABLE', 'ABORTED', 'CANCELLED'];
+const SIGN_OUT_MILLIS = 5000;
+
+// The entries of the storage, which all tabs share.
 const KEY = 'osmia-session-key';
+/** A secret that all sessions of this browser have in common. It can only end them. */
+const BROWSER = 'osmia-browser';
+/** That secret after a sign-out, until the manager has confirmed it. */
+const SIGNING_OUT = 'osmia-signing-out';
+
+const SIGNED_OUT = "You have signed out. Run 'osmia dashboard' to get a new sign-in link.";
+const SIGNED_OUT_OFFLINE =
+  'You have signed out in this browser. The manager cannot be reached; this page ends the session there as soon as it can.';
 
 export class ApiError extends Error {
   /** @param {string} code the name of a gRPC status code @param {string} message @param {string} reason a RefusalCode */
@@ -25,6 +37,13 @@ export class ApiError extends Error {
     super(message);
     this.code = code;
     this.reason = reason;
+  }
+}
+
+/** The connection was lost after the request was sent, so the manager may have carried it out. */
+export class Unanswered extends ApiError {
+  constructor() {
+    super('UNAVAILABLE', 'The connection to the manager was lost before it answered.');
   }
 }
 
@@ -71,16 +90,19 @@ function finish(id, error) {
   receiver?.onEnd(error);
 }
 
-const disconnected = () => new ApiError('UNAVAILABLE', 'the connection to the manager is lost');
+const disconnected = () =>
+  new ApiError('UNAVAILABLE', 'There is no connection to the manager. Try again when it is back.');
 
 /** @param {{id: number, user?: User, code?: string, description: string, reason: string, message: unknown}} frame */
 function receive(frame) {
+  if (current.state === 'refused') return;
   if (frame.user) {
     for (const text of queued) socket?.send(text);
     queued = [];
     announce({ state: 'open', user: frame.user });
   } else if (frame.code) {
-    finish(frame.id, frame.code === 'OK' ? null : new ApiError(frame.code, frame.description, frame.reason));
+    const { id, code, reason, description } = frame;
+    finish(id, code === 'OK' ? null : new ApiError(code, explained(reason, description), reason));
   } else {
     calls.get(frame.id)?.onMessage(frame.message);
   }
@@ -93,6 +115,7 @@ function silenceLimit() {
 }
 
 function connect() {
+  if (current.state === 'refused') return;
   // Browsers send a cookie to every port of a host, but keep the storage of each port apart.
   const key = localStorage.getItem(KEY) ?? '';
   const own = new WebSocket(`${location.origin.replace('http', 'ws')}/api?key=${key}`);
@@ -103,8 +126,10 @@ function connect() {
     own.close();
     lastLoss = performance.now();
     queued = [];
-    announce(event.code === SESSION_ENDED ? { state: 'refused', reason: event.reason } : { state: 'lost' });
-    for (const id of [...calls.keys()]) finish(id, disconnected());
+    const sent = current.state === 'open';
+    if (current.state !== 'refused')
+      announce(event.code === SESSION_ENDED ? { state: 'refused', reason: event.reason } : { state: 'lost' });
+    for (const id of [...calls.keys()]) finish(id, sent ? new Unanswered() : disconnected());
     if (current.state === 'lost') setTimeout(connect, RETRY_MILLIS);
   }
   let silence = setTimeout(closed, silenceLimit());
@@ -119,7 +144,9 @@ function connect() {
 
 /** A step of a login. Keeps the key of a new session. @param {string} path @param {string} body */
 export async function post(path, body) {
-  const response = await fetch(path, { method: 'POST', body });
+  const browser = localStorage.getItem(BROWSER) ?? crypto.randomUUID();
+  localStorage.setItem(BROWSER, browser);
+  const response = await fetch(path, { method: 'POST', body, headers: { 'Osmia-Browser': browser } });
   const answer = await response.json();
   if (!response.ok) throw new ApiError('PERMISSION_DENIED', answer.message);
   if (answer.key) localStorage.setItem(KEY, answer.key);
@@ -128,6 +155,7 @@ export async function post(path, body) {
 
 /** Exchanges the token of a link for a session, and removes it from the address. */
 async function start() {
+  endSessions();
   const token = new URLSearchParams(location.search).get('login');
   if (token !== null) {
     history.replaceState(null, '', `/${location.hash}`);
@@ -139,8 +167,41 @@ start().catch((error) =>
   error instanceof ApiError ? announce({ state: 'refused', reason: error.message }) : connect(),
 );
 
-/** Ends the session, in all its pages. */
-export const signOut = () => transmit({ signOut: true });
+/** Ends all sessions of this browser. Their key is deleted first, so this also works without a connection. */
+export function signOut() {
+  localStorage.setItem(SIGNING_OUT, localStorage.getItem(BROWSER) ?? '');
+  localStorage.removeItem(BROWSER);
+  localStorage.removeItem(KEY);
+  leave();
+}
+
+function leave() {
+  announce({ state: 'refused', reason: SIGNED_OUT });
+  socket?.close();
+  endSessions();
+}
+
+// Only the other tabs get this event.
+addEventListener('storage', ({ key, newValue }) => key === KEY && newValue === null && leave());
+
+/** Reports a sign-out to the manager, until it has confirmed it. */
+async function endSessions() {
+  const browser = localStorage.getItem(SIGNING_OUT);
+  if (browser) {
+    const response = await fetch('/api/logout', {
+      method: 'POST',
+      headers: { 'Osmia-Browser': browser },
+      signal: AbortSignal.timeout(SIGN_OUT_MILLIS),
+    }).catch(() => null);
+    if (!response?.ok) {
+      if (current.reason === SIGNED_OUT) announce({ reason: SIGNED_OUT_OFFLINE });
+      setTimeout(endSessions, RETRY_MILLIS);
+      return;
+    }
+    if (localStorage.getItem(SIGNING_OUT) === browser) localStorage.removeItem(SIGNING_OUT);
+  }
+  if (current.reason === SIGNED_OUT_OFFLINE) announce({ reason: SIGNED_OUT });
+}
 
 /**
  * Opens a call of any kind. `onEnd` is called once, unless the call is cancelled.

@@ -1,10 +1,11 @@
 // A button whose dialog shows the plan of a change before it offers to make the change.
 import { call } from '../api.js';
-import { html, useEffect, useLayoutEffect, useRef, useState } from '../lib/preact.js';
+import { html, useEffect, useLayoutEffect, useState } from '../lib/preact.js';
 import { InCluster } from '../ui/cluster-name.js';
-import { useDeployer, useOperator } from '../ui/live.js';
+import { useConnection, useDeployer, useOperator } from '../ui/live.js';
 import { Notice } from '../ui/state.js';
 import { Text } from '../ui/text.js';
+import { Failure, failureText, useDialog } from './dialog.js';
 import { Plan } from './plan.js';
 
 /**
@@ -14,6 +15,8 @@ import { Plan } from './plan.js';
  * @property {() => Promise<unknown>} apply rejects with {@link Outdated} if the object is no longer the planned one
  * @property {string[]} [warnings]
  * @property {string[]} [notes]
+ * @property {unknown} [details] shown above the plan
+ * @property {boolean} [risky] a warning is a reason not to make the change, although the plan finds none
  *
  * @typedef {object} Field
  * @property {string} label
@@ -58,16 +61,15 @@ export function DialogButton({ Content, ...props }) {
 
 /** @param {Props & {onClose: () => void}} props */
 export function PlanDialog({ label, subject, explanation, field, prepare, danger, children, onClose }) {
-  const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
+  const { attributes, ref, busy: applying, run, close } = useDialog(onClose);
+  const offline = useConnection().state === 'lost';
   const [value, setValue] = useState(field?.initial ?? '');
   // The value to plan for; each new object makes a new plan.
   const [asked, setAsked] = useState(children || field?.planOnSubmit ? null : { value });
   const [failure, setFailure] = useState('');
-  const [applying, setApplying] = useState(false);
   const { change, plan, error } = usePlan(asked, prepare, field && !field.planOnSubmit ? TYPING_MILLIS : 0);
   useLayoutEffect(() => {
-    dialog.current?.showModal();
-    if (field) dialog.current?.querySelector('input')?.select();
+    if (field) ref.current?.querySelector('input')?.select();
   }, []);
 
   function typed(/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget: { value, validity } }) {
@@ -81,31 +83,36 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
     setAsked(null);
   }
 
-  async function submit(/** @type {Event} */ event) {
+  function submit(/** @type {Event} */ event) {
     event.preventDefault();
-    if (!change) return setAsked({ value });
-    setApplying(true);
+    setFailure('');
+    if (change) run(() => apply(change));
+    else setAsked({ value });
+  }
+
+  async function apply(/** @type {Change} */ change) {
     try {
       await change.apply();
-      dialog.current?.close();
+      close();
       // The change may remove the button, to which the browser has returned the focus.
       document.querySelector('main')?.focus({ preventScroll: true });
+      return true;
     } catch (problem) {
       setFailure(
         problem instanceof Outdated
-          ? `${subject} has changed meanwhile. This is the new plan.`
-          : /** @type {Error} */ (problem).message,
+          ? `${subject} was changed after the plan was made, so nothing was applied. Check the new plan.`
+          : failureText(problem),
       );
       setAsked({ value });
-      setApplying(false);
+      return false;
     }
   }
 
   const planning = Boolean(asked && !plan && !error);
   const input = html`<input required value=${value} onInput=${typed} ...${field?.attributes} />`;
-  const short = plan?.outcome === 'WOULD_NOT_CONVERGE';
+  const risky = plan?.outcome === 'WOULD_NOT_CONVERGE' || change?.risky;
   return html`
-    <dialog ref=${dialog} aria-labelledby="action-title" onClose=${onClose}>
+    <dialog ...${attributes} aria-labelledby="action-title">
       <form onSubmit=${submit}>
         <div>
           <h2 id="action-title">${label}: <${Text} value=${subject} limit=${120} /><${InCluster} /></h2>
@@ -114,17 +121,20 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
         ${field && html`<label class="field">${field.label}${input}</label>`}
         ${!asked && children}
         <div class=${children && !asked ? 'unseen' : 'plan stack'} aria-live="polite" aria-busy=${planning}>
-          ${[failure, error?.message].map((text) => text && html`<${Notice} tone="bad"><${Text} value=${text} limit=${1000} /><//>`)}
+          <${Failure} text=${failure} />
+          <${Failure} text=${error?.message !== failure && error?.message} />
+          ${applying && offline && html`<${Failure} text="The connection to the manager was lost. The result appears here when it is back." />`}
           ${change?.warnings?.map((text) => text && html`<${Notice} tone="warn"><${Text} value=${text} limit=${1000} /><//>`)}
           ${change?.notes?.map((text) => html`<p><${Text} value=${text} limit=${1000} /></p>`)}
+          ${change?.details}
           ${planning && html`<p class="muted">Computing the plan…</p>`}
-          ${plan && html`<${Plan} plan=${plan} />`}
+          ${plan && html`<${Plan} plan=${plan} risky=${risky} />`}
         </div>
         <footer>
           ${children && asked && html`<button type="button" class="back" disabled=${applying} onClick=${back}>Back</button>`}
-          <button type="button" onClick=${() => dialog.current?.close()}>Cancel</button>
-          <button class=${short || danger ? 'danger' : 'primary'} disabled=${planning || applying || plan?.outcome === 'NO_CHANGE'}>
-            ${short ? `${label} anyway` : plan || planning ? label : 'Show the plan'}
+          <button type="button" onClick=${close}>Cancel</button>
+          <button class=${risky || danger ? 'danger' : 'primary'} disabled=${planning || applying || plan?.outcome === 'NO_CHANGE'}>
+            ${risky ? `${label} anyway` : plan || planning ? label : 'Show the plan'}
           </button>
         </footer>
       </form>
@@ -141,7 +151,8 @@ function usePlan(asked, prepare, delay) {
     if (!asked) return undefined;
     let wanted = true;
     const timer = setTimeout(async () => {
-      const result = await prepare(asked.value)
+      const result = await Promise.resolve(asked.value)
+        .then(prepare)
         .then(async (change) => ({
           change,
           plan: change.plan ?? (await call('Plans/GetPlan', { changes: [change.planned] })),

@@ -1,6 +1,6 @@
-// The fields for parts of a service's spec. A value that the user does not touch stays exactly as it is.
-import { html, useState } from '../lib/preact.js';
-import { number, words } from '../ui/format.js';
+// The fields for parts of a service's spec.
+import { html, useLayoutEffect, useRef, useState } from '../lib/preact.js';
+import { words } from '../ui/format.js';
 import { Field } from './form.js';
 
 /** @template T @typedef {{value: T, onChange: (value: T) => void}} Props */
@@ -8,49 +8,65 @@ import { Field } from './form.js';
 
 const HIGHEST_PORT = 65_535;
 const NEW_PORT = { protocol: 'TCP', publishMode: 'INGRESS' };
-const AMOUNTS = /** @type {const} */ ([
-  { label: 'CPU limit, in cores', kind: 'limits', field: 'nanoCpus', unit: 1e9 },
-  { label: 'Memory limit, in MiB', kind: 'limits', field: 'memoryBytes', unit: 2 ** 20 },
-  { label: 'CPU reserved, in cores', kind: 'reservations', field: 'nanoCpus', unit: 1e9 },
-  { label: 'Memory reserved, in MiB', kind: 'reservations', field: 'memoryBytes', unit: 2 ** 20 },
-]);
+export const ASSIGNMENT = /^[^\s=]+=/;
 
 /** @template T @param {Props<T[]> & {noun: string, blank: T, Entry: unknown}} props */
-const List = ({ value: entries, onChange, noun, blank, Entry }) => html`
-  ${entries.map(
-    (entry, index) => html`
-      <div class="entry">
-        <${Entry} position=${index + 1} value=${entry} onChange=${(/** @type {T} */ next) => onChange(entries.with(index, next))} />
-        <button type="button" aria-label="Remove ${noun} ${index + 1}" onClick=${() => onChange(entries.toSpliced(index, 1))}>×</button>
-      </div>`,
-  )}
-  <button type="button" onClick=${() => onChange([...entries, blank])}>Add a ${noun}</button>`;
+function List({ value: entries, onChange, noun, blank, Entry }) {
+  const [focus, setFocus] = useState({ index: -1 });
+  const focused = useRef(/** @type {HTMLElement | null} */ (null));
+  useLayoutEffect(() => focused.current?.querySelector('textarea')?.focus(), [focus]);
+  /** Puts several entries in the place of one, and moves the focus to the last. @param {number} index @param {T[]} parts */
+  function split(index, parts) {
+    onChange(entries.toSpliced(index, 1, ...parts));
+    setFocus({ index: index + parts.length - 1 });
+  }
+  return html`
+    ${entries.map(
+      (entry, index) => html`
+        <div class="entry" ref=${index === focus.index ? focused : undefined}>
+          <${Entry} position=${index + 1} value=${entry} onChange=${(/** @type {T} */ next) => onChange(entries.with(index, next))}
+            onSplit=${(/** @type {T[]} */ parts) => split(index, parts)} />
+          <button type="button" aria-label="Remove ${noun} ${index + 1}" onClick=${() => onChange(entries.toSpliced(index, 1))}>×</button>
+        </div>`,
+    )}
+    <button type="button" onClick=${() => onChange([...entries, blank])}>Add a ${noun}</button>`;
+}
 
 /** @param {Props<string[]>} props */
 export const Variables = (props) => html`
-  <small class="muted">Viewers can read these values. For a password, name one of the service's secrets: <code>PASSWORD={{secret "db"}}</code></small>
+  <small class="muted">
+    Enter starts a new variable; Shift+Enter adds a line to a value. For a password, refer to one of the service's secrets:
+    ${' '}<code>PASSWORD={{secret "db"}}</code>
+  </small>
   <${List} ...${props} noun="variable" blank="" Entry=${Variable} />`;
 
-/** A value may have several lines. @param {Props<string> & {position: number}} props */
-const Variable = ({ position, value, onChange }) => html`
-  <textarea aria-label="Variable ${position}" placeholder="NAME=value" rows=${value.split('\n').length} value=${value} spellcheck=${false}
-    autocapitalize="off" onInput=${(/** @type {InputEvent} */ event) => onChange(event.currentTarget.value)} />`;
+/** @param {Props<string> & {position: number, onSplit: (variables: string[]) => void}} props */
+function Variable({ position, value, onChange, onSplit }) {
+  function pressed(/** @type {KeyboardEvent} */ event) {
+    if (event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
+    event.preventDefault();
+    if (value) onSplit([value, '']);
+  }
+  /** Pasted lines are separate variables if each is one. Others, such as those of a certificate, stay one value. */
+  function typed(/** @type {InputEvent & {inputType: string}} */ { currentTarget: { value: text }, inputType }) {
+    const lines = text.split('\n').filter((line) => line.trim());
+    const pasted = inputType !== 'insertLineBreak' && text.includes('\n') && !value.includes('\n');
+    const separate = lines.length === 1 || (lines.length > 1 && lines.every((line) => ASSIGNMENT.test(line)));
+    if (pasted && separate) onSplit(lines);
+    else onChange(text);
+  }
+  return html`
+    <textarea aria-label="Variable ${position}" placeholder="NAME=value" rows=${value.split('\n').length} value=${value} spellcheck=${false}
+      autocapitalize="off" onKeyDown=${pressed} onInput=${typed} />`;
+}
 
-/** @param {Props<Wire.Sent<Wire.ResourceRequirements> | undefined>} props */
-export function Resources({ value, onChange }) {
-  // The fields keep the typed text, such as "0.0", which the amounts cannot express.
+/** @param {Props<string> & {label: string}} props */
+export function Amount({ label, value, onChange }) {
+  // The field keeps its own text: while that is incomplete, such as "0.", it has no value.
   const [initial] = useState(value);
   return html`
-    <div class="fields pairs">
-      ${AMOUNTS.map(({ label, kind, field, unit }) => {
-        function typed(/** @type {InputEvent} */ { currentTarget: input }) {
-          onChange({ ...value, [kind]: { ...value?.[kind], [field]: `${Math.round(Number(input.value) * unit)}` } });
-        }
-        return html`
-          <${Field} label=${label} type="number" min="0" max="1000000000" step="any" placeholder="none"
-            defaultValue=${Number((number(initial?.[kind]?.[field]) / unit).toFixed(3)) || ''} onInput=${typed} />`;
-      })}
-    </div>`;
+    <${Field} label=${label} type="number" min="0" max="1000000000" step="any" placeholder="none" defaultValue=${initial}
+      onInput=${(/** @type {InputEvent} */ event) => onChange(event.currentTarget.value)} />`;
 }
 
 /** @param {Props<Wire.PortConfig[]>} props */
@@ -72,7 +88,7 @@ function Port({ value, onChange }) {
   return html`
     <div class="fields">
       <${Field} label="Published port" placeholder="any" ...${port('publishedPort')} />
-      <${Field} label="Port in the task" required ...${port('targetPort')} />
+      <${Field} label="Target port" required ...${port('targetPort')} />
       <label class="field">Protocol${choice('protocol', ['TCP', 'UDP', 'SCTP'])}</label>
       <label class="field">Mode${choice('publishMode', ['INGRESS', 'HOST'])}</label>
     </div>`;

@@ -1,74 +1,84 @@
 // Edits the environment variables, the resources and the ports of a service.
 import { html, useState } from '../lib/preact.js';
-import { undoWarning } from '../ui/updates.js';
+import { number } from '../ui/format.js';
 import { DialogButton, PlanDialog } from './action.js';
-import { Ports, Resources, Variables } from './edit-fields.js';
-import { updateService } from './update.js';
+import { Amount, ASSIGNMENT, Ports, Variables } from './edit-fields.js';
+import { applyEdits } from './edits.js';
+import { updateInStack } from './update.js';
 
 /** @typedef {{service: Wire.ServiceSummary, spec: Wire.ServiceSpec}} Props */
 
-/** @type {{name: string, Fields: unknown, get: (spec: Wire.ServiceSpec) => unknown, set: (spec: Wire.ServiceSpec, value: any) => unknown}[]} */
-const PARTS = [
-  {
-    name: 'Environment variables',
-    Fields: Variables,
-    get: (spec) => spec.task.container?.env,
-    set: setVariables,
-  },
-  {
-    name: 'Resources of each task',
-    Fields: Resources,
-    get: (spec) => spec.task.resources,
-    set: (spec, resources) => Object.assign(spec.task, { resources }),
-  },
-  {
-    name: 'Ports',
-    Fields: Ports,
-    get: (spec) => spec.endpoint?.ports ?? [],
-    set: (spec, ports) => Object.assign(spec, { endpoint: { ...spec.endpoint, ports } }),
-  },
+/** @typedef {import('./edits.js').Part<Wire.ServiceSpec>} Part */
+
+/** @type {Part} */
+const VARIABLES = { name: 'the environment variables', get: (spec) => spec.task.container?.env, set: setVariables };
+
+/** @type {Part} */
+const PORTS = {
+  name: 'the ports',
+  get: (spec) => spec.endpoint?.ports ?? [],
+  set: (spec, ports) => Object.assign(spec, { endpoint: { ...spec.endpoint, ports } }),
+};
+
+const AMOUNTS = [
+  amount('CPU limit', 'cores', 1e9, 'limits', 'nanoCpus'),
+  amount('Memory limit', 'MiB', 2 ** 20, 'limits', 'memoryBytes'),
+  amount('CPU reservation', 'cores', 1e9, 'reservations', 'nanoCpus'),
+  amount('Memory reservation', 'MiB', 2 ** 20, 'reservations', 'memoryBytes'),
 ];
+
+const PARTS = [VARIABLES, ...AMOUNTS, PORTS];
 
 /** @param {Wire.ServiceSpec} spec @param {string[]} entries */
 function setVariables({ task: { container } }, entries) {
-  if (!container) throw new Error('The task is no container.');
-  const wrong = entries.findIndex((entry) => entry && !container.env.includes(entry) && !/^[^\s=]+=/.test(entry));
+  if (!container) throw new Error('This service does not run containers, so it has no environment variables.');
+  const wrong = entries.findIndex((entry) => entry && !container.env.includes(entry) && !ASSIGNMENT.test(entry));
   if (wrong >= 0) throw new Error(`Write variable ${wrong + 1} as NAME=value.`);
   container.env = entries.filter(Boolean);
+}
+
+/**
+ * A limit or a reservation, as the text of its field.
+ * @param {string} title @param {string} unitName @param {number} unit
+ * @param {'limits' | 'reservations'} kind @param {'nanoCpus' | 'memoryBytes'} field
+ * @returns {Part & {label: string}}
+ */
+function amount(title, unitName, unit, kind, field) {
+  const stored = (/** @type {Wire.ServiceSpec} */ spec) => number(spec.task.resources?.[kind]?.[field]);
+  return {
+    label: `${title}, in ${unitName}`,
+    name: `the ${title.replace('Memory', 'memory')}`,
+    get: (spec) => `${Number((stored(spec) / unit).toFixed(3)) || ''}`,
+    set(spec, text) {
+      const wanted = Math.round(Number(text) * unit);
+      // A zero in place of an absent value would be another spec, and so replace all tasks.
+      if (wanted === stored(spec)) return;
+      const { resources } = spec.task;
+      Object.assign(spec.task, { resources: { ...resources, [kind]: { ...resources?.[kind], [field]: `${wanted}` } } });
+    },
+  };
 }
 
 /** @param {Props} props */
 export const EditAction = (props) =>
   html`<${DialogButton} label="Edit" offered=${Boolean(props.spec.task.container)} Content=${EditDialog} ...${props} />`;
 
-/** @param {unknown} one @param {unknown} other */
-const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
-
 /** @param {Props & {onClose: () => void}} props */
 function EditDialog({ service, spec, onClose }) {
-  const [initial] = useState(PARTS.map((part) => part.get(spec)));
-  const [values, setValues] = useState(initial);
-  // The form may have been open for long, so it writes only the edited parts, and overwrites nobody's change.
-  function edit(/** @type {Wire.ServiceSpec} */ current) {
-    for (const [index, part] of PARTS.entries()) {
-      if (same(values[index], initial[index])) continue;
-      if (!same(part.get(current), initial[index]))
-        throw new Error(`The ${part.name.toLowerCase()} have changed meanwhile. Cancel, and edit them again.`);
-      part.set(current, values[index]);
-    }
+  const [shown] = useState(spec);
+  const [values, setValues] = useState(PARTS.map((part) => part.get(spec)));
+  function bound(/** @type {Part} */ part) {
+    const index = PARTS.indexOf(part);
+    return { value: values[index], onChange: (/** @type {unknown} */ value) => setValues(values.with(index, value)) };
   }
-  const prepare = async () => ({
-    warnings: [await undoWarning(service.stack)],
-    ...(await updateService(service.id, edit)),
-  });
+  const prepare = () => updateInStack(service, (current) => applyEdits(PARTS, shown, values, current));
   return html`
     <${PlanDialog} label="Update" subject=${service.name} prepare=${prepare} onClose=${onClose}>
-      ${PARTS.map(
-        ({ name, Fields }, index) => html`
-          <fieldset>
-            <legend>${name}</legend>
-            <${Fields} value=${values[index]} onChange=${(/** @type {unknown} */ value) => setValues(values.with(index, value))} />
-          </fieldset>`,
-      )}
+      <fieldset><legend>Environment variables</legend><${Variables} ...${bound(VARIABLES)} /></fieldset>
+      <fieldset>
+        <legend>Resources of each task</legend>
+        <div class="fields pairs">${AMOUNTS.map((part) => html`<${Amount} label=${part.label} ...${bound(part)} />`)}</div>
+      </fieldset>
+      <fieldset><legend>Ports</legend><${Ports} ...${bound(PORTS)} /></fieldset>
     <//>`;
 }

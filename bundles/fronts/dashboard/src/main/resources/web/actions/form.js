@@ -1,21 +1,21 @@
 // A button with a dialog, for actions that have no plan.
 
 import { fromBytes } from '../api.js';
-import { html, useLayoutEffect, useRef, useState } from '../lib/preact.js';
+import { html, useState } from '../lib/preact.js';
 import { InCluster } from '../ui/cluster-name.js';
 import { bytes } from '../ui/format.js';
 import { announceChange } from '../ui/live.js';
-import { Pending } from '../ui/page.js';
 import { Notice } from '../ui/state.js';
 import { Text } from '../ui/text.js';
 import { DialogButton } from './action.js';
+import { Failure, failureText, useDialog } from './dialog.js';
 
 /**
  * @typedef {object} Props
  * @property {string} label of the button, and of the confirmation
  * @property {string} [subject]
  * @property {string} [explanation]
- * @property {(form: FormData) => Promise<unknown>} [submit] without it, the dialog only informs; a text as its result is shown
+ * @property {(form: FormData) => unknown} [submit] without it, the dialog only informs; a text as its result is shown
  * @property {boolean} [danger]
  * @property {unknown} [children] the fields
  */
@@ -27,32 +27,35 @@ const LARGEST_UPLOAD = 2 << 20;
 export const FormAction = (props) => html`<${DialogButton} ...${props} Content=${Form} />`;
 
 /** @param {Props & {onClose: () => void}} props */
-function Form({ label, subject, explanation, submit, danger, children, onClose }) {
-  const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
-  const [{ busy, error, result }, setState] = useState(
-    /** @type {{busy?: boolean, error?: Error, result?: string}} */ ({}),
-  );
-  const close = () => dialog.current?.close();
-  useLayoutEffect(() => dialog.current?.showModal(), []);
+export function Form({ label, subject, explanation, submit, danger, children, onClose }) {
+  const { attributes, busy, run, close } = useDialog(onClose);
+  const [{ failure, result }, setState] = useState(/** @type {{failure?: string, result?: string}} */ ({}));
   function submitted(/** @type {Event & {currentTarget: HTMLFormElement}} */ event) {
     event.preventDefault();
-    setState({ busy: true });
-    submit?.(new FormData(event.currentTarget))
-      .then(
-        (result) => (typeof result === 'string' ? setState({ result }) : close()),
-        (error) => setState({ error }),
-      )
-      .then(announceChange);
+    const form = new FormData(event.currentTarget);
+    setState({});
+    run(async () => {
+      try {
+        const result = await submit?.(form);
+        if (typeof result !== 'string') return true;
+        setState({ result });
+      } catch (error) {
+        setState({ failure: failureText(error) });
+      } finally {
+        announceChange();
+      }
+      return false;
+    });
   }
   return html`
-    <dialog class="small" ref=${dialog} aria-labelledby="action-title" onClose=${onClose}>
+    <dialog class="small" ...${attributes} aria-labelledby="action-title">
       <form onSubmit=${submitted} autocomplete="off">
         <div>
           <h2 id="action-title">${label}${subject && html`: <${Text} value=${subject} limit=${120} />`}<${InCluster} /></h2>
           ${explanation && html`<p class="muted">${explanation}</p>`}
         </div>
         ${children}
-        ${error && html`<${Pending} error=${error} />`}
+        <${Failure} text=${failure} />
         ${result && html`<${Notice} tone="good">${result}<//>`}
         <footer>
           <button type="button" onClick=${close}>${submit && !result ? 'Cancel' : 'Close'}</button>
@@ -79,7 +82,9 @@ export const entries = (text) => text.split(/[\s,]+/).filter(Boolean);
 /** @param {Blob[]} files */
 export function checkSize(files) {
   if (files.reduce((sum, file) => sum + file.size, 0) > LARGEST_UPLOAD)
-    throw new Error(`A page uploads at most ${bytes(LARGEST_UPLOAD)} at once.`);
+    throw new Error(
+      `The upload is larger than ${bytes(LARGEST_UPLOAD)}, the dashboard's limit. Use the osmia command for larger files.`,
+    );
 }
 
 /** @param {Blob} file @returns {Promise<string>} the value of a `bytes` field */

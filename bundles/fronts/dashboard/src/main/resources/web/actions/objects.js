@@ -3,6 +3,7 @@ import { call } from '../api.js';
 import { html } from '../lib/preact.js';
 import { useOperator } from '../ui/live.js';
 import { go } from '../ui/route.js';
+import { Action } from './action.js';
 import { encoded, Field, FormAction } from './form.js';
 
 const NETWORK_OPTIONS = {
@@ -68,8 +69,33 @@ export function CreateNetwork() {
 
 /** @param {{kind: import('../ui/objects.js').Kind, object: import('../ui/objects.js').Stored}} props */
 export function RemoveObject({ kind, object }) {
-  const submit = () => kind.remove?.(object.id).then(() => go(`${kind.name}s`));
+  const { name } = object.spec.annotations;
+  async function prepare() {
+    const warning = await rollbackWarning(kind.name, object.id);
+    const changes = [{ action: 'REMOVE', kind: kind.name, name, fields: [] }];
+    return {
+      plan: { outcome: 'UNSPECIFIED', changes, services: [], findings: [] },
+      warnings: [warning],
+      risky: Boolean(warning),
+      apply: () => kind.remove?.(object.id).then(() => go(`${kind.name}s`)),
+    };
+  }
   return html`
-    <${FormAction} label="Remove" subject=${object.spec.annotations.name} submit=${submit} offered=${!('ingress' in object.spec && object.spec.ingress)} danger
-      explanation="This cannot be undone. It is refused while a service uses the ${kind.name}." />`;
+    <${Action} label="Remove" subject=${name} prepare=${prepare} offered=${!('ingress' in object.spec && object.spec.ingress)} danger
+      explanation="This cannot be undone. A ${kind.name} cannot be removed while a service uses it." />`;
+}
+
+/** The manager only protects what the current revision of a service uses. @param {string} kind @param {string} id */
+async function rollbackWarning(kind, id) {
+  const uses = (/** @type {Wire.ServiceSpec | undefined} */ spec) => JSON.stringify(spec ?? {}).includes(`"${id}"`);
+  try {
+    const { services } = await call('Control/ListServices', {});
+    const names = services
+      .filter(({ spec, previousSpec }) => uses(previousSpec) && !uses(spec))
+      .map(({ spec }) => spec.annotations.name);
+    if (!names.length) return '';
+    return `The previous revision of ${names.join(', ')} uses this ${kind}. Without it, a rollback fails, even if you create a new ${kind} with the same name.`;
+  } catch (error) {
+    return `Could not check whether a rollback needs this ${kind}: ${/** @type {Error} */ (error).message}`;
+  }
 }

@@ -9,11 +9,11 @@ const MOST_SERVICES = 20;
 const MOST_WAVES = 8;
 const MOST_STEPS = 6;
 
-/** @param {{plan: Wire.GetPlanResponse}} props */
-export function Plan({ plan }) {
+/** @param {{plan: Wire.GetPlanResponse, risky?: boolean}} props risky: leaves out the green notice */
+export function Plan({ plan, risky }) {
   const services = plan.services.toSorted((a, b) => Number(a.converges) - Number(b.converges));
   return html`
-    <${Outcome} outcome=${plan.outcome} />
+    ${!(risky && plan.outcome === 'CHANGE') && html`<${Outcome} outcome=${plan.outcome} />`}
     ${plan.findings.map(({ reason }) => html`<${Notice} tone="warn"><${Text} value=${reason} limit=${1000} /><//>`)}
     ${plan.changes.map((change) => html`<${Changed} change=${change} />`)}
     ${services.slice(0, MOST_SERVICES).map((service) => html`<${Tasks} service=${service} />`)}

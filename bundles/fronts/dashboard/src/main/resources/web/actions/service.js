@@ -4,13 +4,13 @@ import { imageName } from '../ui/format.js';
 import { isJob } from '../ui/overview.js';
 import { go } from '../ui/route.js';
 import { awaitsPromotion, isUpdating } from '../ui/service-state.js';
-import { undoWarning } from '../ui/updates.js';
 import { Action } from './action.js';
 import { EditAction } from './edit.js';
 import { FormAction } from './form.js';
 import { registry, setImage } from './image.js';
+import { describePromotion } from './promotion.js';
 import { RebalanceAction } from './rebalance.js';
-import { updateService } from './update.js';
+import { updateInStack, updateService } from './update.js';
 
 // As on the command line, a guard against a mistyped number.
 const MOST_REPLICAS = 100_000;
@@ -20,22 +20,25 @@ export function ServiceActions({ service, stored }) {
   const { id, name } = service;
   const { annotations, replicated, task } = stored.spec;
   const scale = (/** @type {string} */ value) =>
-    updateService(id, (spec) => {
+    updateInStack(service, (spec) => {
       if (spec.replicated) spec.replicated.replicas = `${Number(value)}`;
     });
   const restart = () =>
     updateService(id, (spec) => {
       spec.task.forceUpdate = /** @type {Wire.Int64} */ (`${BigInt(spec.task.forceUpdate) + 1n}`);
     });
-  const rollBack = () => updateService(id, () => {}, 'PREVIOUS');
+  const rollBack = () => updateInStack(service, () => {}, 'PREVIOUS');
   // Unlike Promotions/PromoteService, an update with this label can be planned, and promotes only the planned spec.
-  const promote = () => updateService(id, (spec) => Object.assign(spec.annotations.labels, { 'osmia.promote': 'now' }));
+  const promote = async () => ({
+    ...(await updateService(id, (spec) => Object.assign(spec.annotations.labels, { 'osmia.promote': 'now' }))),
+    details: await describePromotion(id),
+  });
   async function changeImage(/** @type {string} */ value) {
     let warning = '';
-    const change = await updateService(id, async (spec) => {
+    const change = await updateInStack(service, async (spec) => {
       warning = await setImage(spec.task, value.trim());
     });
-    return { ...change, warnings: [warning, await undoWarning(service.stack)] };
+    return { ...change, warnings: [warning, ...change.warnings] };
   }
   /** @returns {Promise<import('./action.js').Change>} */
   const remove = async () => ({
@@ -73,7 +76,7 @@ export function ServiceActions({ service, stored }) {
 /** As `osmia service rollback --to`. @param {{service: Wire.ServiceSummary, number: string, spec: Wire.ServiceSpec}} props */
 export function RestoreAction({ service, number, spec: former }) {
   const restore = () =>
-    updateService(service.id, (spec) => {
+    updateInStack(service, (spec) => {
       const {
         replicated,
         task: { container },

@@ -1,7 +1,9 @@
 import { call } from '../api.js';
 import { html, useState } from '../lib/preact.js';
 import { number } from '../ui/format.js';
-import { entries, Field, FormAction, texts } from './form.js';
+import { DialogButton } from './action.js';
+import { applyEdits } from './edits.js';
+import { entries, Field, Form, FormAction, texts } from './form.js';
 
 const CORE = 1e9;
 const GIB = 2 ** 30;
@@ -9,80 +11,131 @@ const GIB = 2 ** 30;
 /** @param {{first: number, last: number}} range */
 export const rangeText = ({ first, last }) => (first === last ? `${first}` : `${first}-${last}`);
 
-/** @param {string} text */
-function range(text) {
-  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(text) ?? [];
-  if (!first) throw new Error(`Write the ports '${text}' as 8080 or 8000-8099.`);
-  return { first: Number(first), last: Number(last) };
+/** @param {string} text such as "80, 9000 - 9010" */
+function ranges(text) {
+  return entries(text.replace(/\s*[-–]\s*/g, '-')).map((entry) => {
+    const [, first, last = first] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(entry) ?? [];
+    if (!first) throw new Error(`'${entry}' is not a port or a port range. Write it as 8080 or 8000-8099.`);
+    return { first: Number(first), last: Number(last) };
+  });
 }
 
-/** @param {FormData} form */
-function save(form) {
+/** @typedef {import('./edits.js').Part<Wire.Team>} Part its value is the text of a field */
+
+/** @param {'stacks' | 'hosts' | 'networks' | 'secrets' | 'configs'} key @param {(text: string) => string[]} parse @returns {Part} */
+const list = (key, parse = entries) => ({
+  name: `the team's ${key}`,
+  get: (team) => team[key].join(', '),
+  set: (team, text) => Object.assign(team, { [key]: parse(text) }),
+});
+
+/** @param {string} name @param {keyof Wire.TeamResources} field @returns {Part} */
+const quota = (name, field, unit = 1) => ({
+  name: `the ${name} quota`,
+  get: (team) => `${number(team.quota?.[field]) / unit || ''}`,
+  set: (team, text) => Object.assign(team, { quota: { ...team.quota, [field]: Math.round(Number(text) * unit) } }),
+});
+
+/** By the name of the field. @type {Record<string, Part>} */
+const PARTS = {
+  stacks: list('stacks'),
+  hosts: list('hosts', (text) => entries(text.toLowerCase())),
+  networks: list('networks'),
+  secrets: list('secrets'),
+  configs: list('configs'),
+  cpu: quota('CPU', 'nanoCpus', CORE),
+  memory: quota('memory', 'memoryBytes', GIB),
+  tasks: quota('task', 'tasks'),
+  ports: {
+    name: "the team's ports",
+    get: (team) => team.ports.map(rangeText).join(', '),
+    set: (team, text) => Object.assign(team, { ports: ranges(text) }),
+  },
+  folders: {
+    name: "the team's folders",
+    get: (team) => team.folders.join('\n'),
+    set: (team, text) => Object.assign(team, { folders: text.split('\n').filter(Boolean) }),
+  },
+  priority: {
+    name: 'the highest priority',
+    get: (team) => `${team.maxPriority || ''}`,
+    set: (team, text) => Object.assign(team, { maxPriority: Number(text) }),
+  },
+};
+
+/** @type {Wire.Team} */
+const NEW_TEAM = {
+  name: '',
+  stacks: [],
+  hosts: [],
+  quota: /** @type {Wire.TeamResources} */ ({}),
+  folders: [],
+  ports: [],
+  networks: [],
+  maxPriority: 0,
+  secrets: [],
+  configs: [],
+};
+
+/** @param {Wire.Team} shown @param {FormData} form */
+async function save(shown, form) {
   const values = texts(form);
-  return call('Teams/SetTeam', {
-    version: values.version,
-    team: {
-      name: values.name,
-      stacks: entries(values.stacks || values.name),
-      hosts: entries(values.hosts.toLowerCase()),
-      ports: entries(values.ports).map(range),
-      folders: values.folders.split('\n').filter(Boolean),
-      networks: entries(values.networks),
-      secrets: entries(values.secrets),
-      configs: entries(values.configs),
-      maxPriority: Number(values.maxPriority),
-      quota: {
-        nanoCpus: Math.round(Number(values.cpu) * CORE),
-        memoryBytes: Math.round(Number(values.memory) * GIB),
-        tasks: Number(values.tasks),
-      },
-    },
-  });
+  const { team, version } = shown.name
+    ? await read(shown.name)
+    : { team: { ...NEW_TEAM, name: values.name.trim() }, version: 0 };
+  applyEdits(
+    Object.values(PARTS),
+    shown,
+    Object.keys(PARTS).map((key) => values[key]),
+    team,
+  );
+  await call('Teams/SetTeam', { version, team: team.stacks.length ? team : { ...team, stacks: [team.name] } });
+}
+
+/** @param {string} name */
+async function read(name) {
+  const [status] = (await call('Teams/ListTeams', { names: [name] })).teams;
+  if (!status) throw new Error(`The team ${name} no longer exists.`);
+  return status;
 }
 
 export const CreateTeam = () => html`
-  <${FormAction} forOperators primary label="Create a team" submit=${save} explanation="The team also gets the existing stacks that match.">
-    <${TeamFields} status=${{ version: '0' }} />
-  <//>`;
+  <${DialogButton} forOperators primary label="Create a team" Content=${TeamForm} team=${NEW_TEAM}
+    explanation="The team owns all stacks whose names match, including existing ones." />`;
 
 /** @param {{status: Wire.TeamStatus}} props */
-export const TeamActions = ({ status }) => html`
-  <${FormAction} forOperators label="Change" subject=${status.team.name} submit=${save} explanation="A change applies at once, and stops no task.">
-    <${TeamFields} status=${status} />
-  <//>
-  <${FormAction} forOperators danger label="Remove" subject=${status.team.name} submit=${() => call('Teams/RemoveTeam', { name: status.team.name })}
-    explanation="Revoke its certificates too: they would be valid for a new team of this name." />`;
+export const TeamActions = ({ status: { team } }) => html`
+  <${DialogButton} forOperators label="Change" subject=${team.name} Content=${TeamForm} team=${team}
+    explanation="The change applies immediately. Running tasks are not stopped." />
+  <${FormAction} forOperators danger label="Remove" subject=${team.name} submit=${() => call('Teams/RemoveTeam', { name: team.name })}
+    explanation="Also revoke the team's certificates. Otherwise they are valid for any new team with the same name." />`;
 
-/** Keeps the version that it has shown first, so that a change by somebody else is not overwritten. @param {{status: Wire.TeamStatus}} props */
-function TeamFields({ status }) {
-  const [{ team, version }] = useState(status);
-  const limit = (/** @type {keyof Wire.TeamResources} */ field, unit = 1) => ({
-    type: 'number',
-    min: 0,
-    step: unit === 1 ? 1 : 'any',
-    placeholder: 'no limit',
-    defaultValue: number(team?.quota?.[field]) / unit || '',
-  });
+/** @param {{team: Wire.Team}} props */
+function TeamForm({ team, ...props }) {
+  const [shown] = useState(team);
+  const field = (/** @type {string} */ name) => ({ name, defaultValue: PARTS[name].get(shown) });
+  const limit = { type: 'number', min: 0, placeholder: 'no limit' };
   return html`
-    <input type="hidden" name="version" value=${version} />
-    <input type="hidden" name="maxPriority" value=${team?.maxPriority ?? 0} />
-    <div class="fields">
-      <${Field} label="Name" name="name" required readonly=${Boolean(team)} defaultValue=${team?.name} />
-      <${Field} label="Stacks" name="stacks" placeholder="shop*" defaultValue=${team?.stacks.join(', ')} />
-    </div>
-    <div class="fields">
-      <${Field} label="Cores" name="cpu" ...${limit('nanoCpus', CORE)} />
-      <${Field} label="Memory in GiB" name="memory" ...${limit('memoryBytes', GIB)} />
-      <${Field} label="Tasks" name="tasks" ...${limit('tasks')} />
-    </div>
-    <div class="fields">
-      <${Field} label="Hosts" name="hosts" placeholder="*.shop.example.org" defaultValue=${team?.hosts.join(', ')} />
-      <${Field} label="Ports" name="ports" placeholder="8000-8099" defaultValue=${team?.ports.map(rangeText).join(', ')} />
-    </div>
-    <div class="fields">
-      <${Field} label="Shared networks" name="networks" defaultValue=${team?.networks.join(', ')} />
-      <${Field} label="Shared secrets" name="secrets" defaultValue=${team?.secrets.join(', ')} />
-      <${Field} label="Shared configs" name="configs" defaultValue=${team?.configs.join(', ')} />
-    </div>
-    <${Field} label="Folders" name="folders" rows=${2} hint="For bind mounts, one in each line." defaultValue=${team?.folders.join('\n')} />`;
+    <${Form} ...${props} submit=${(/** @type {FormData} */ form) => save(shown, form)}>
+      <div class="fields">
+        <${Field} label="Name" name="name" required readonly=${Boolean(shown.name)} defaultValue=${shown.name} />
+        <${Field} label="Stacks" placeholder="shop*" ...${field('stacks')} />
+        <${Field} label="Highest priority" type="number" min="0" placeholder="0" ...${field('priority')} />
+      </div>
+      <div class="fields">
+        <${Field} label="Cores" step="any" ...${limit} ...${field('cpu')} />
+        <${Field} label="Memory in GiB" step="any" ...${limit} ...${field('memory')} />
+        <${Field} label="Tasks" ...${limit} ...${field('tasks')} />
+      </div>
+      <div class="fields">
+        <${Field} label="Host names for routes" placeholder="*.shop.example.org" ...${field('hosts')} />
+        <${Field} label="Ports" placeholder="8000-8099" ...${field('ports')} />
+      </div>
+      <div class="fields">
+        <${Field} label="Shared networks" ...${field('networks')} />
+        <${Field} label="Shared secrets" ...${field('secrets')} />
+        <${Field} label="Shared configs" ...${field('configs')} />
+      </div>
+      <${Field} label="Folders" rows=${2} hint="Host folders that the team may bind-mount, one per line." ...${field('folders')} />
+    <//>`;
 }

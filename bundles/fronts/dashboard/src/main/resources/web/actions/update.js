@@ -1,4 +1,5 @@
 import { ApiError, call } from '../api.js';
+import { undoWarning } from '../ui/updates.js';
 import { Outdated } from './action.js';
 
 const ATTEMPTS = 8;
@@ -17,6 +18,16 @@ export async function updateService(serviceId, edit, rollback) {
     (spec, serviceVersion) => call('Control/UpdateService', { serviceId, serviceVersion, spec, rollback }),
   );
   return { planned: { updateService: { serviceId, serviceVersion: version, spec, rollback } }, apply };
+}
+
+/**
+ * As {@link updateService}, for a change that the next deployment of the service's stack would undo.
+ * @param {Wire.ServiceSummary} service @param {(spec: Wire.ServiceSpec) => unknown} edit
+ * @param {Wire.UpdateServiceRequest['rollback']} [rollback]
+ */
+export async function updateInStack(service, edit, rollback) {
+  const warnings = [await undoWarning(service.stack)];
+  return { ...(await updateService(service.id, edit, rollback)), warnings };
 }
 
 /** @param {string} nodeId @param {(spec: Wire.NodeSpec) => unknown} edit @returns {Promise<Change>} */
@@ -43,7 +54,8 @@ async function update(read, edit, write) {
   await edit(spec);
   async function version() {
     const now = await read();
-    if (JSON.stringify(now.spec) !== JSON.stringify(before.spec)) throw new Outdated('The spec has changed meanwhile.');
+    if (JSON.stringify(now.spec) !== JSON.stringify(before.spec))
+      throw new Outdated('Someone else is changing this object. Show the plan again.');
     return now.meta.version;
   }
   // The status may change between the read and the update, and a follower may be behind the leader.

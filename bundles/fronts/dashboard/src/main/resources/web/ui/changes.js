@@ -11,17 +11,17 @@ export const Changes = ({ fields }) => html`
       ({ path, before, after }) => html`
         <li>
           <span class="muted"><${Text} value=${path} /></span>
-          ${before && html`<del class="bad"><${Text} value=${withUnit(path, before)} /></del>`}
-          ${after && html`<ins class="good"><${Text} value=${withUnit(path, after)} /></ins>`}
+          ${before && html`<del class="bad"><${Text} value=${shown(path, before)} /></del>`}
+          ${after && html`<ins class="good"><${Text} value=${shown(path, after)} /></ins>`}
         </li>`,
     )}
     ${fields.length > MOST && html`<li class="muted">and ${count(fields.length - MOST)} more</li>`}
   </ul>`;
 
-/** @param {string} path @param {string} value */
-function withUnit(path, value) {
+/** Adds the unit to an amount, and spells out line breaks. @param {string} path @param {string} value */
+function shown(path, value) {
   if (/\.memory_?bytes$/i.test(path)) return `${value} (${bytes(value)})`;
-  return /\.nano_?cpus$/i.test(path) ? `${value} (${cores(value)})` : value;
+  return /\.nano_?cpus$/i.test(path) ? `${value} (${cores(value)})` : value.replaceAll('\n', '\\n');
 }
 
 /**

@@ -3,7 +3,7 @@ import { clock } from './format.js';
 import { link } from './links.js';
 import { useStream } from './live.js';
 import { Empty, Pending, useFound } from './page.js';
-import { TaskCondition } from './state.js';
+import { stateWord, TaskCondition } from './state.js';
 import { Table } from './table.js';
 import { Text } from './text.js';
 
@@ -20,6 +20,12 @@ function change({ kind, action, state, condition, detail }) {
       ? html`<${TaskCondition} value=${condition} state=${state} />`
       : `${action}d`;
   return html`${what} <span class="muted"><${Text} value=${detail} /></span>`;
+}
+
+/** The word that {@link change} shows, for the search. @param {Wire.ClusterEvent} event */
+function word({ kind, action, state, condition }) {
+  if (kind !== 'task' || action === 'remove') return `${action}d`;
+  return condition && condition !== 'ended' ? condition : stateWord(state);
 }
 
 /** @type {import('./table.js').Column<Row>[]} */
@@ -48,7 +54,13 @@ export function EventTable({ id = '' }) {
     (/** @type {Row[] | undefined} */ old, /** @type {{events: Wire.ClusterEvent[]}} */ message) =>
       [...message.events.map((event) => ({ id: `${++lastRow}`, event })).reverse(), ...(old ?? [])].slice(0, KEPT),
   );
-  const found = useFound(data ?? [], ({ event }) => [event.name, event.kind, event.detail, `${event.action}d`]);
+  const found = useFound(data ?? [], ({ event }) => [
+    event.name,
+    event.kind,
+    event.detail,
+    word(event),
+    event.kind === 'task' ? stateWord(event.state) : '',
+  ]);
   if (!data) return html`<${Pending} error=${error} />`;
   if (!data.length) return html`<${Empty} title="No recent events">Changes appear here as they happen.<//>`;
   return found.length

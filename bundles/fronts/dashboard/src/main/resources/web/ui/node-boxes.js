@@ -120,4 +120,4 @@ function Box({ node, load, services, marked, named }) {
 const Use = ({ name, share, reserved, capacity, format }) => html`
   <span>${name}</span>
   <${UseMeter} used=${share} reserved=${number(reserved) / number(capacity)} />
-  <span title=${reserved && `${format(reserved)} reserved`}>${share !== undefined && `${percent(share, 1)} of `}${format(capacity)}</span>`;
+  <span title=${reserved && `${format(reserved)} reserved`}>${number(capacity) ? [share !== undefined && `${percent(share, 1)} of `, format(capacity)] : 'unknown'}</span>`;

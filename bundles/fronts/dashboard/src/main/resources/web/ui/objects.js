@@ -5,7 +5,7 @@ import { byName, count } from './format.js';
 import { link, listed } from './links.js';
 import { useAnswer, useChanges, useServices } from './live.js';
 import { Empty, Facts, Gone, Page, Pending, Search, Section, useFound } from './page.js';
-import { href } from './route.js';
+import { href, useRedirect } from './route.js';
 import { ServiceTable } from './service-table.js';
 import { Table } from './table.js';
 import { labelTags, Time } from './text.js';
@@ -24,7 +24,7 @@ import { labelTags, Time } from './text.js';
  * @property {(service: Wire.ServiceSummary) => string[]} references
  * @property {(object: T) => string[]} [keys] the references that mean this object; by default its id
  * @property {import('./table.js').Column<T>[]} columns they are also the first facts of its page
- * @property {(filters?: {idPrefixes: string[]}) => Promise<T[]>} list
+ * @property {(filters?: {idPrefixes?: string[], names?: string[]}) => Promise<T[]>} list
  * @property {(props: {object: T}) => unknown} [Details]
  */
 
@@ -57,7 +57,15 @@ export function Objects({ kind, id }) {
   const object = objects.find((each) => each.id === id);
   return object
     ? html`<${One} kind=${kind} object=${object} users=${usersOf(object)} />`
-    : html`<${Gone} kind=${kind.name} id=${id} />`;
+    : html`<${ByName} kind=${kind} name=${id} />`;
+}
+
+/** @param {{kind: Kind, name: string}} props */
+function ByName({ kind, name }) {
+  const { data, error } = useAnswer(() => kind.list({ names: [name] }), [kind, name]);
+  const id = data?.[0]?.id;
+  useRedirect(id);
+  return data && !id ? html`<${Gone} kind=${kind.name} id=${name} />` : html`<${Pending} error=${error} />`;
 }
 
 /** @param {{kind: Kind, objects: Stored[], usersOf: (object: Stored) => Wire.ServiceSummary[]}} props */

@@ -21,14 +21,22 @@ function withoutOverlaid(plugins) {
     .map((plugin) => ({ ...plugin, formerVersion: plugin.formerVersion || shipped(plugin) }));
 }
 
+/** Only the node's labels report that an executor has no engine. @param {Wire.Plugin} plugin @param {Record<string, string>} labels */
+function withEngineState(plugin, labels) {
+  const label = `osmia.executor.${plugin.executor}`;
+  if (plugin.message || labels[label] !== 'off') return plugin;
+  return { ...plugin, message: labels[`${label}.off`] || 'Its container engine is not available.' };
+}
+
 /** @param {Wire.NodeSummary} node @returns {Promise<NodePlugins>} */
-async function ask({ id, hostname, state }) {
+async function ask({ id, hostname, state, engineLabels }) {
   if (state !== 'READY') return { id, hostname, plugins: [], away: 'The node is not ready.' };
   const report = await call('NodePlugins/Order', { nodeId: id, list: {} }).catch((error) => ({
     list: undefined,
     refusal: { reason: error.message },
   }));
-  return { id, hostname, plugins: withoutOverlaid(report.list?.plugins ?? []), away: report.refusal?.reason ?? '' };
+  const plugins = withoutOverlaid(report.list?.plugins ?? []).map((plugin) => withEngineState(plugin, engineLabels));
+  return { id, hostname, plugins, away: report.refusal?.reason ?? '' };
 }
 
 /**
@@ -63,7 +71,7 @@ export function usePluginLists(trigger) {
       wanted = false;
       clearTimeout(timer);
     };
-  }, [trigger, nodes?.map((node) => node.id + node.state).join()]);
+  }, [trigger, nodes?.map((node) => node.id + node.state + JSON.stringify(node.engineLabels)).join()]);
   return { data, error };
 }
 

@@ -24,7 +24,7 @@ const filterLink = (parameter, value) =>
 
 /** @param {Wire.AuditRecord} record */
 const caller = ({ name, role, way, address }) => html`
-  ${filterLink('caller', name) || (way === 'socket' && 'administrator')}${' '}
+  ${filterLink('caller', name) || (way === 'socket' ? 'administrator' : 'unknown')}${' '}
   <span class="muted" title="${role} ${address}">via <${Text} value=${way} /></span>`;
 
 /** @type {import('../ui/table.js').Column<Wire.AuditRecord>[]} */

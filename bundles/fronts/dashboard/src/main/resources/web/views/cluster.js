@@ -109,12 +109,16 @@ function Figures({ summary, nodes, loads }) {
 }
 
 /** @param {{name: string, used?: number, reserved: number, capacity: number, format: (amount: number) => string}} props */
-const Total = ({ name, used, reserved, capacity, format }) => html`
-  <div>
-    <dt>${name} used</dt>
-    <dd>
-      <span class="row"><strong>${used === undefined ? '–' : percent(used, capacity)}</strong>of ${format(capacity)}</span>
-      <${UseMeter} used=${(used ?? 0) / capacity} reserved=${reserved / capacity} />
-      <span class="mark-key">${percent(reserved, capacity)} reserved</span>
-    </dd>
-  </div>`;
+function Total({ name, used, reserved, capacity, format }) {
+  if (!capacity)
+    return html`<div><dt>${name} used</dt><dd><span class="row"><strong>–</strong>no node is available</span></dd></div>`;
+  return html`
+    <div>
+      <dt>${name} used</dt>
+      <dd>
+        <span class="row"><strong>${used === undefined ? '–' : percent(used, capacity)}</strong>of ${format(capacity)}</span>
+        <${UseMeter} used=${(used ?? 0) / capacity} reserved=${reserved / capacity} />
+        <span class="mark-key">${percent(reserved, capacity)} reserved</span>
+      </dd>
+    </div>`;
+}

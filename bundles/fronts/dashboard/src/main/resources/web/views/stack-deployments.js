@@ -21,6 +21,9 @@ const TONES = {
   SUPERSEDED: 'idle',
 };
 
+/** Whether a revision of a stack rolls a failed deployment back. @param {{deployment: string}} revision */
+export const isAutomaticRollback = ({ deployment }) => deployment.endsWith('.rollback');
+
 /** @param {string} stack */
 export const useDeployments = (stack) =>
   useCall('Deployments/ListDeployments', { stack }, undefined, PERIOD_MILLIS).data?.deployments ?? [];

@@ -1,12 +1,15 @@
 // A stack as a Compose file: a new one, or the export of a running one.
 import { PlanDialog } from '../actions/action.js';
+import { useDraft } from '../actions/drafts.js';
 import { checkSize, encoded, Field } from '../actions/form.js';
+import { merge } from '../actions/merge.js';
 import { stackChange } from '../actions/stack.js';
 import { call } from '../api.js';
-import { html, useLayoutEffect, useState } from '../lib/preact.js';
+import { html, useState } from '../lib/preact.js';
+import { Changes } from '../ui/changes.js';
 import { Editor } from '../ui/editor.js';
 import { useCall, useDeployer } from '../ui/live.js';
-import { Empty, Page, Pending } from '../ui/page.js';
+import { Checkbox, Empty, Page, Pending } from '../ui/page.js';
 import { go, href } from '../ui/route.js';
 import { Notice } from '../ui/state.js';
 import { Text, visible } from '../ui/text.js';
@@ -17,12 +20,30 @@ import { useExample } from './stack-example.js';
 /** @typedef {{file: string, variables: string}} Example */
 
 const PRUNE = 'Remove services not in the file';
-const OTHER_DATA = 'Let services start on other data';
-const COMPOSE = 'Read as Docker Compose does';
+const OTHER_DATA = 'Allow services to switch to other volumes';
+const COMPOSE = 'Compose mode: read the file as Docker Compose does';
 const SHOWN_CHARACTERS = 500_000;
 
-/** The file of a new stack outlasts a visit to another page, such as for a missing secret. */
-let draft = '';
+const MERGED = 'Someone else changed the stack while you were editing it. Your file now includes those changes.';
+const CONFLICT =
+  'Someone else changed the same lines while you were editing. Deploying your file undoes these changes:';
+
+/** The input of an empty form. `base` is the export that the text was edited from. */
+const BLANK = {
+  base: '',
+  text: '',
+  name: '',
+  variables: '',
+  further: /** @type {File[]} */ ([]),
+  prune: false,
+  compose: false,
+  allowOtherData: false,
+  noAtomic: false,
+};
+
+/** @param {typeof BLANK} input */
+const isEdited = ({ base, text, name, variables, further, compose, allowOtherData, noAtomic }) =>
+  Boolean(text !== base || name || variables || further.length || compose || allowOtherData || noAtomic);
 
 export const Deploy = () => html`
   <${Page} title="Deploy a stack" crumbs=${[['Stacks', href('stacks')]]}>
@@ -44,85 +65,115 @@ export function StackFile({ stack }) {
 }
 
 /** @param {{running?: string, exported?: string}} props running: the name of the stack to edit */
-function DeployForm({ running, exported = draft }) {
-  const [text, setText] = useState(exported);
-  const [name, setName] = useState('');
-  const [variables, setVariables] = useState('');
-  const [further, setFurther] = useState(/** @type {File[]} */ ([]));
+function DeployForm({ running, exported = '' }) {
+  const initial = { ...BLANK, base: exported, text: exported, prune: Boolean(running) };
+  const { values, edited, change, discard } = useDraft(`stack/${running ?? ''}`, initial, isEdited);
+  const { text, name, variables, further } = values;
   const [remarks, setRemarks] = useState(/** @type {Remark[]} */ ([]));
-  const [form, setForm] = useState(/** @type {FormData | null} */ (null));
-  const stack = running ?? String(form?.get('stack')).trim();
-
-  useLayoutEffect(() => {
-    if (!running) draft = text;
-  }, [text]);
+  const [planning, setPlanning] = useState(false);
+  const stack = running ?? name.trim();
 
   function deployed() {
-    if (!running) draft = '';
+    discard();
     go('stacks', stack);
   }
   async function prepare() {
-    const files = await uploads(text, variables, further);
-    /** @type {Wire.Request<'Page/Stack'>} */
-    const request = {
-      action: 'DEPLOY',
-      stack,
-      files,
-      prune: form?.has('prune'),
-      noAtomic: form?.has('no-atomic'),
-      compose: form?.has('compose'),
-      allowOtherData: form?.has('other-data'),
-      keepDigests: Boolean(running),
-    };
-    const answer = await call('Page/Stack', request);
+    const { request, answer, merged } = await plan(stack, values, Boolean(running));
+    change({ text: merged.text, base: merged.base });
     const warnings = answer.warnings.map(withLabels);
     setRemarks([...answer.problems.map(withLabels).map(remark('bad')), ...warnings.map(remark('warn'))]);
-    if (answer.problems.length) setForm(null);
-    return stackChange(request, { ...answer, warnings }, deployed);
+    if (answer.problems.length) setPlanning(false);
+    return {
+      ...stackChange(request, { ...answer, warnings }, deployed),
+      risky: merged.conflicts.length > 0,
+      details: html`<${OtherChanges} included=${merged.text !== text} conflicts=${merged.conflicts} />`,
+    };
   }
-  function submit(/** @type {Event & {currentTarget: HTMLFormElement}} */ event) {
+  function submit(/** @type {Event} */ event) {
     event.preventDefault();
-    setForm(new FormData(event.currentTarget));
+    setPlanning(true);
   }
   function load(/** @type {InputEvent} */ { currentTarget: input }) {
     setRemarks([]);
-    if (input.files?.[0]) decoded(input.files[0]).then(setText, (error) => setRemarks([remark('bad')(error.message)]));
+    if (input.files?.[0]) {
+      decoded(input.files[0]).then(
+        (text) => change({ text }),
+        (error) => setRemarks([remark('bad')(error.message)]),
+      );
+    }
     input.value = ''; // the same file can be loaded again
   }
   function insert(/** @type {Example} */ example) {
-    setName(name || 'example');
-    setText(example.file);
-    setVariables(variables || example.variables);
+    change({ name: running ? '' : name || 'example', text: example.file, variables: variables || example.variables });
   }
   function add(/** @type {InputEvent} */ { currentTarget: input }) {
-    setFurther([...new Map([...further, ...(input.files ?? [])].map((file) => [file.name, file])).values()]);
+    change({ further: [...new Map([...further, ...(input.files ?? [])].map((file) => [file.name, file])).values()] });
     input.value = '';
   }
+  function reset() {
+    setRemarks([]);
+    discard();
+  }
   const chosen = (/** @type {File} */ file) => html`
-    <button type="button" class="clip" aria-label="Leave out ${file.name}"
-      onClick=${() => setFurther(further.filter((other) => other !== file))}><${Text} value=${file.name} /> ×</button>`;
+    <button type="button" class="clip" aria-label="Remove ${file.name}"
+      onClick=${() => change({ further: further.filter((other) => other !== file) })}><${Text} value=${file.name} /> ×</button>`;
+  const typed = (/** @type {'name' | 'variables'} */ key) => ({
+    value: values[key],
+    onInput: (/** @type {InputEvent} */ event) => change({ [key]: event.currentTarget.value }),
+  });
+  /** @param {'compose' | 'prune' | 'allowOtherData' | 'noAtomic'} key @param {string} label */
+  const option = (key, label) =>
+    html`<${Checkbox} checked=${values[key]} onChange=${(/** @type {boolean} */ on) => change({ [key]: on })}>${label}<//>`;
 
   return html`
     <form class="deploy" onSubmit=${submit} autocomplete="off">
       <div class="stack">
-        <${Editor} label="Compose file" value=${text} onInput=${setText} remarks=${remarks} placeholder="Paste a Compose file" />
+        <${Editor} label="Compose file" value=${text} onInput=${(/** @type {string} */ text) => change({ text })} remarks=${remarks}
+          placeholder="Paste a Compose file" />
       </div>
       <div class="stack card">
-        ${!running && html`<${Field} label="Name" name="stack" required value=${name} onInput=${(/** @type {InputEvent} */ event) => setName(event.currentTarget.value)} />`}
+        ${!running && html`<${Field} label="Name" required ...${typed('name')} />`}
         <${Field} label="Load a Compose file" type="file" onChange=${load} />
         ${!text && html`<${InsertExample} onInsert=${insert} />`}
-        <${Field} label="Variables" value=${variables} rows=${4}
-          onInput=${(/** @type {InputEvent} */ event) => setVariables(event.currentTarget.value)} hint="NAME=value on each line, as in .env." />
-        <${Field} label="Further files" type="file" multiple onChange=${add} hint="Those of secrets, configs, mounts, env_file, include and extends." />
+        <${Field} label="Variables" rows=${4} ...${typed('variables')} hint="One NAME=value per line, as in a .env file." />
+        <${Field} label="Further files" type="file" multiple onChange=${add}
+          hint="Files that the Compose file refers to: secrets, configs, bind mounts, env_file, include and extends." />
         ${further.length > 0 && html`<div class="tags">${further.map(chosen)}</div>`}
-        ${!running && html`<label><input type="checkbox" name="compose" />${COMPOSE}</label>`}
-        <label><input type="checkbox" name="prune" defaultChecked=${Boolean(running)} />${PRUNE}</label>
-        <label><input type="checkbox" name="other-data" />${OTHER_DATA}</label>
-        <label><input type="checkbox" name="no-atomic" />Do not roll back if a service fails</label>
+        ${!running && option('compose', COMPOSE)}
+        ${option('prune', PRUNE)}
+        ${option('allowOtherData', OTHER_DATA)}
+        ${option('noAtomic', 'Do not roll back if a service fails')}
         <button class="primary" aria-haspopup="dialog">Show the plan</button>
+        ${edited && html`<button type="button" onClick=${reset}>Discard my changes</button>`}
       </div>
     </form>
-    ${form && html`<${PlanDialog} label="Deploy" subject=${stack} prepare=${prepare} onClose=${() => setForm(null)} />`}`;
+    ${planning && html`<${PlanDialog} label="Deploy" subject=${stack} prepare=${prepare} onClose=${() => setPlanning(false)} />`}`;
+}
+
+/**
+ * Plans a deployment. The file of a running stack first gets the changes that others have made since its export.
+ * @param {string} stack @param {typeof BLANK} input @param {boolean} running
+ */
+async function plan(stack, input, running) {
+  const { base, text, variables, further, prune, compose, allowOtherData, noAtomic } = input;
+  const files = await uploads(text, variables, further);
+  /** @type {Wire.Request<'Page/Stack'>} */
+  const request = { action: 'DEPLOY', stack, files, prune, compose, allowOtherData, noAtomic, keepDigests: running };
+  const answer = await call('Page/Stack', request);
+  // Exported after the plan, whose fingerprint only detects later changes.
+  const current = running ? (await call('Page/Stack', { stack, action: 'EXPORT' })).file : '';
+  const merged = merge(base, text, current || base);
+  if (merged.text === text) return { request, answer, merged };
+  return plan(stack, { ...input, text: merged.text, base: merged.base }, running);
+}
+
+/** @param {{included: boolean, conflicts: ReturnType<typeof merge>['conflicts']}} props */
+function OtherChanges({ included, conflicts }) {
+  const joined = (/** @type {string[]} */ lines) => lines.map((line) => line.trim()).join('\n');
+  const fields = conflicts.map(({ removed, added }) => ({ path: '', before: joined(removed), after: joined(added) }));
+  return html`
+    ${included && html`<${Notice} tone="idle">${MERGED}<//>`}
+    ${fields.length > 0 && html`<${Notice} tone="warn"><div class="stack"><strong>${CONFLICT}</strong><${Changes} fields=${fields} /></div><//>`}`;
 }
 
 /** @param {{onInsert: (example: Example) => void}} props */
@@ -149,7 +200,9 @@ async function uploads(text, variables, further) {
   const typed = [new File([text], 'stack.yml'), ...(variables.trim() ? [new File([variables], '.env')] : [])];
   const twice = further.find((file) => typed.some((other) => other.name === file.name));
   if (twice)
-    throw new Error(`The further file ${twice.name} would replace the text in the form. Leave out one of them.`);
+    throw new Error(
+      `The uploaded file ${twice.name} has the same role as a field of the form. Remove the file, or empty the field.`,
+    );
   const files = [...typed, ...further];
   checkSize(files);
   return Object.fromEntries(await Promise.all(files.map(async (file) => [file.name, await encoded(file)])));

@@ -4,7 +4,7 @@ import { useCall } from '../ui/live.js';
 import { Empty, Pending } from '../ui/page.js';
 import { href } from '../ui/route.js';
 import { Text, Time } from '../ui/text.js';
-import { Deployment, Notes, useDeployments, Verdict } from './stack-deployments.js';
+import { Deployment, isAutomaticRollback, Notes, useDeployments, Verdict } from './stack-deployments.js';
 
 /** @param {{stack: string, services: Wire.ServiceSummary[]}} props */
 export function StackHistory({ stack, services }) {
@@ -35,7 +35,7 @@ export function StackHistory({ stack, services }) {
 const Revision = ({
   stack,
   services,
-  revision: { number, time, author, failed, changes },
+  revision: { number, time, author, failed, changes, deployment: deploymentId },
   current,
   deployment,
 }) => html`
@@ -43,6 +43,7 @@ const Revision = ({
     <div class="row">
       <h2>Revision ${number}</h2>
       ${current ? html`<span class="badge good">current</span>` : failed && html`<span class="badge bad">failed</span>`}
+      ${isAutomaticRollback({ deployment: deploymentId }) && html`<span class="badge warn">automatic rollback</span>`}
       ${deployment && html`<${Verdict} deployment=${deployment} />`}
       <span class="muted"><${Time} value=${time} />${author && html` by <${Text} value=${author} />`}</span>
       ${!current && html`<${RestoreStack} stack=${stack} revision=${number} />`}

@@ -41,12 +41,15 @@ function Team({ status, own }) {
         CPU: quota('nanoCpus', cores),
         Memory: quota('memoryBytes', bytes),
         Tasks: quota('tasks', count),
+        'Highest priority': team.maxPriority > 0 && count(team.maxPriority),
         Owns: tags(team.stacks),
         Stacks: listed(stacks.map((/** @type {string} */ stack) => link('stack', stack, stack))),
         Hosts: tags(team.hosts),
         Ports: tags(team.ports.map(rangeText)),
         Folders: tags(team.folders),
         'Shared networks': tags(team.networks),
+        'Shared secrets': tags(team.secrets),
+        'Shared configs': tags(team.configs),
       }} />
     <//>`;
 }

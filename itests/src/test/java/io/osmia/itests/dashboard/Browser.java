@@ -86,6 +86,38 @@ public final class Browser implements AutoCloseable {
         return use("input, textarea", label, "/value", Map.of("text", text));
     }
 
+    /** Replaces the content of a field in one step, as pasting does. */
+    Browser paste(String label, String text) {
+        await("a field " + label, () -> !script(FIND, "input, textarea", label).isJsonNull());
+        script("arguments[0].focus(); arguments[0].select()", script(FIND, "input, textarea", label));
+        devTools("Input.insertText", Map.of("text", text));
+        return this;
+    }
+
+    /** The content of the field with this label. */
+    String value(String label) {
+        await("a field " + label, () -> !script(FIND, "input, textarea", label).isJsonNull());
+        return script("return arguments[0].value", script(FIND, "input, textarea", label)).getAsString();
+    }
+
+    /** Opens another tab, and switches to it. Returns the handle of the former one. */
+    String newTab() {
+        String former = driver.send("GET", "/window", Map.of()).getAsString();
+        switchTo(driver.post("/window/new", Map.of("type", "tab")).getAsJsonObject().get("handle").getAsString());
+        return former;
+    }
+
+    Browser switchTo(String tab) {
+        driver.post("/window", Map.of("handle", tab));
+        return this;
+    }
+
+    /** Closes the current tab, and switches to this one. */
+    Browser closeTabFor(String tab) {
+        driver.send("DELETE", "/window", Map.of());
+        return switchTo(tab);
+    }
+
     /** Evaluates an expression with the module {@code api}, and returns its value in JSON, or the code and message of its refusal. */
     public String api(String expression) {
         return script("return import('/api.js').then(async (api) => " + expression
@@ -188,4 +220,6 @@ public final class Browser implements AutoCloseable {
     public void close() {
         driver.close();
     }
+
+
 }

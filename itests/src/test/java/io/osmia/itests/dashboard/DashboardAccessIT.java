@@ -67,20 +67,20 @@ class DashboardAccessIT {
         assertThat(get(http, link).statusCode()).as("a preview does not use it up").isEqualTo(200);
         Login login = Login.at(http, link);
         assertThat(login.setCookie()).endsWith("; Path=/api; HttpOnly; SameSite=Strict");
-        assertThatThrownBy(() -> Login.at(http, link)).hasMessageContainingAll("403", "used already",
+        assertThatThrownBy(() -> Login.at(http, link)).hasMessageContainingAll("403", "already used",
                 "'osmia dashboard'");
 
         for (Login half : List.of(new Login(http, login.link(), login.setCookie(), "other"),
                 new Login(http, login.link(), "a=b", login.key()))) {
             try (PageSocket page = new PageSocket(half)) {
-                assertThat(page.awaitClose()).startsWith("4401 This browser has no session");
+                assertThat(page.awaitClose()).startsWith("4401 You are not signed in");
             }
         }
         try (PageSocket page = new PageSocket(login); PageSocket other = new PageSocket(login)) {
             assertThat(page.next(0)).hasToString("{\"user\":{\"name\":\"administrator\",\"role\":\"operator\"}}");
             other.next(0);
-            page.send("{\"signOut\":true}");
-            assertThat(page.awaitClose()).startsWith("4401 You have signed out");
+            login.signOut();
+            assertThat(page.awaitClose()).startsWith("4401 The session has ended");
             assertThat(other.awaitClose()).startsWith("4401 The session has ended");
         }
     }
@@ -157,7 +157,7 @@ class DashboardAccessIT {
             assertThat(operator.call("Control/ListSecrets", "{}").has("message")).isTrue();
         }
         try (PageSocket again = new PageSocket(vera)) {
-            assertThat(again.awaitClose()).startsWith("4401 This browser has no session");
+            assertThat(again.awaitClose()).startsWith("4401 You are not signed in");
         }
     }
 

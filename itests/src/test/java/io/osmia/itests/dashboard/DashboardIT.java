@@ -248,7 +248,7 @@ class DashboardIT {
 
             osmia("cluster", "certificate", "--revoke", "vera");
             browser.await("The session has ended", "osmia dashboard");
-            browser.open(link).await("This link was used already", "osmia dashboard");
+            browser.open(link).await("This link was already used", "osmia dashboard");
             assertThat(browser.errors()).singleElement().asString().contains("/api/login", "403");
         } finally {
             browser.open(Links.of(manager)).await("administrator · operator");

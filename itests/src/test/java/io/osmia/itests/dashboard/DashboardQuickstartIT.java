@@ -118,6 +118,13 @@ class DashboardQuickstartIT {
     }
 
     @Test
+    void anExecutorWithoutAnEngineIsUnavailable() throws IOException {
+        assertThat(browser.go("/plugins/docker").await("unavailable", "docker.sock").picture("plugin-no-engine").text())
+                .doesNotContain("active");
+        browser.go("/plugins/process").await("active");
+    }
+
+    @Test
     void theExampleRuns() throws IOException {
         browser.go("/deploy").picture("deploy").click("Insert an example")
                 .click("Show the plan")

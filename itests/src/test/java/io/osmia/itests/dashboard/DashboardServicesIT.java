@@ -44,7 +44,7 @@ class DashboardServicesIT extends OneManager {
         String id = osmia("service create --name shared --replicas 0 --env A=1 osmia/host true");
         browser.go("/services/shared").click("Edit").type("Variable 1", "A=2").type("Memory limit, in MiB", "64");
         osmia("service update shared --env-add COLLEAGUE=anna");
-        browser.click("Show the plan").await("The environment variables have changed meanwhile").click("Back");
+        browser.click("Show the plan").await("Someone else changed the environment variables").click("Back");
         browser.type("Variable 1", "A=1").click("Show the plan").await("64 MiB").confirm("Update");
         assertThat(spec(id).getTask().getContainer().getEnvList()).containsExactly("A=1", "COLLEAGUE=anna");
     }
@@ -58,7 +58,7 @@ class DashboardServicesIT extends OneManager {
         browser.go("/audit").await("Only operators may read");
         assertThat(browser.api("api.call('Audit/ListAuditRecords', {})")).startsWith("PERMISSION_DENIED");
         browser.go("/services/shop_web").click("Edit").click("Add a variable").type("Variable 1", "TOKEN=sesame")
-                .click("Add a port").type("Published port", "19000").type("Port in the task", "80")
+                .click("Add a port").type("Published port", "19000").type("Target port", "80")
                 .click("Show the plan").await("19000", "is not the team's");
         assertThat(browser.hasButton("Update")).isFalse();
         browser.click("Back").click("Remove port 1").click("Show the plan")

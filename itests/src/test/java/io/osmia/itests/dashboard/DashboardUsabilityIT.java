@@ -176,7 +176,7 @@ class DashboardUsabilityIT {
         browser.go("/services/" + id).await("shared").click("Scale").type("Replicas", "1").await("would converge");
         osmia("service", "update", id, "--constraint-add", "node.labels.missing==yes");
 
-        browser.click("Scale").await("shared has changed meanwhile", "1 task would wait");
+        browser.click("Scale").await("shared was changed after the plan", "1 task would wait");
 
         assertThat(spec(id).getReplicated().getReplicas()).isZero();
         browser.click("Scale anyway").awaitGone("Cancel");

@@ -25,6 +25,8 @@ public final class PageSocket implements WebSocket.Listener, AutoCloseable {
     /** The two secrets of a session. */
     public record Login(HttpClient http, URI link, String setCookie, String key) {
 
+        private static final String BROWSER = "page-socket";
+
         /** Uses up the link, as its page would. */
         public static Login at(HttpClient http, String link) throws IOException, InterruptedException {
             HttpResponse<String> answer = post(http, link);
@@ -35,9 +37,15 @@ public final class PageSocket implements WebSocket.Listener, AutoCloseable {
                     JsonParser.parseString(answer.body()).getAsJsonObject().get("key").getAsString());
         }
 
+        /** Ends all sessions that this class has opened on the manager. */
+        void signOut() throws IOException, InterruptedException {
+            http.send(HttpRequest.newBuilder(link.resolve("/api/logout")).header("Osmia-Browser", BROWSER)
+                    .POST(HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.discarding());
+        }
+
         private static HttpResponse<String> post(HttpClient http, String link)
                 throws IOException, InterruptedException {
-            return http.send(HttpRequest.newBuilder(URI.create(link).resolve("/api/login"))
+            return http.send(HttpRequest.newBuilder(URI.create(link).resolve("/api/login")).header("Osmia-Browser", BROWSER)
                     .POST(HttpRequest.BodyPublishers.ofString(link.substring(link.indexOf('=') + 1)))
                     .build(), HttpResponse.BodyHandlers.ofString());
         }

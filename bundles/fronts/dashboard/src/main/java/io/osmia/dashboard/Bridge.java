@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * Carries all calls of one page over its WebSocket. Each frame is a JSON object:
  *
  * <pre>
- * from the page:  {id, method}  {id, message}  {id, end: true}  {id, cancel: true}  {signOut: true}
+ * from the page:  {id, method}  {id, message}  {id, end: true}  {id, cancel: true}
  * to the page:    {user: {name, role, teams}} at first;  {id, message}  {id, code, description};  {} as a sign of life
  * </pre>
  */
@@ -38,15 +38,18 @@ final class Bridge {
     private final Supplier<ManagedChannel> channels;
     private final Session session;
     private final Sessions sessions;
+    private final StackResults results;
     private final Map<Long, PageCall> calls = new ConcurrentHashMap<>();
 
     /** @param channels opens further channels of the same user */
-    Bridge(WebSocket socket, Channel api, Supplier<ManagedChannel> channels, Session session, Sessions sessions) {
+    Bridge(WebSocket socket, Channel api, Supplier<ManagedChannel> channels, Session session, Sessions sessions,
+            StackResults results) {
         this.socket = socket;
         this.api = api;
         this.channels = channels;
         this.session = session;
         this.sessions = sessions;
+        this.results = results;
     }
 
     /** Returns when the page has left or the session has ended. The caller then cancels the calls. */
@@ -75,7 +78,7 @@ final class Bridge {
                 socket.send("{}");
             }
             sessions.end(session);
-            socket.close(SESSION_ENDED, "The session has ended. 'osmia dashboard' gives a link that opens a new one.");
+            socket.close(SESSION_ENDED, "The session has ended. Run 'osmia dashboard' to get a new sign-in link.");
             reader.interrupt();
         } catch (IOException | InterruptedException pageHasLeft) {
             // The reader ends the connection.
@@ -93,12 +96,6 @@ final class Bridge {
     }
 
     private void handle(JsonObject frame) throws IOException {
-        if (frame.has("signOut")) {
-            sessions.end(session);
-            socket.close(SESSION_ENDED,
-                    "You have signed out. 'osmia dashboard' gives a link that opens a new session.");
-            return;
-        }
         long id = frame.has("id") ? frame.get("id").getAsLong() : 0;
         PageCall call = calls.get(id);
         if (call == null) {
@@ -116,15 +113,15 @@ final class Bridge {
 
     private void open(long id, String name) throws IOException {
         ApiMethod method = ApiMethod.named(name);
-        if (method == null && !name.equals(StackCall.METHOD)) {
+        if (method == null && !name.equals(StackCall.METHOD) && !name.equals(StackCall.RESULT_METHOD)) {
             socket.send(
-                    BridgedCall.endFrame(id, Status.UNIMPLEMENTED.withDescription("no method for clients: " + name)));
+                    BridgedCall.endFrame(id, Status.UNIMPLEMENTED.withDescription("the dashboard cannot call " + name)));
         } else if (calls.size() >= MOST_CALLS) {
             socket.send(BridgedCall.endFrame(
                     id,
-                    Status.RESOURCE_EXHAUSTED.withDescription("this page has " + MOST_CALLS + " calls in progress")));
+                    Status.RESOURCE_EXHAUSTED.withDescription("this page has reached its limit of " + MOST_CALLS + " calls in progress; reload it")));
         } else if (method == null) {
-            calls.put(id, new StackCall(id, channels, socket, session.role(), () -> calls.remove(id)));
+            calls.put(id, new StackCall(id, name, channels, socket, session, results, () -> calls.remove(id)));
         } else {
             BridgedCall call =
                     new BridgedCall(id, method, api, socket, MemoryShare.of(session.role()), () -> calls.remove(id));

@@ -33,6 +33,7 @@ final class Dashboard {
     private final Endpoints endpoints;
     private final Sessions sessions;
     private final IssuerLogin issuers;
+    private final StackResults results = new StackResults();
     private final WebFiles files = new WebFiles(System.getProperty("osmia.dashboard.files", ""));
 
     Dashboard(Endpoints endpoints, Clock clock) {
@@ -53,7 +54,11 @@ final class Dashboard {
             case "POST /api/login" -> login(exchange, request.secure());
             case "POST /api/issuer", "POST /api/issuer/code", "POST /api/issuer/session" -> respond(exchange,
                     issuers.answer(exchange, exchange.clientAddress(),
-                            user -> handOver(sessions.open(user), exchange, request.secure())));
+                            user -> handOver(sessions.open(user, browser(exchange)), exchange, request.secure())));
+            case "POST /api/logout" -> {
+                sessions.signOut(browser(exchange));
+                respond(exchange, Map.of());
+            }
             case "GET /api" -> connect(exchange);
             default -> files.send(exchange);
         }
@@ -62,9 +67,14 @@ final class Dashboard {
     /** The page posts the token, so a program that only fetches the link, such as a chat's preview, does not use it up. */
     private void login(HttpExchange exchange, boolean secure) throws IOException {
         String token = new String(exchange.body().readNBytes(LONGEST_TOKEN), StandardCharsets.US_ASCII);
-        Session session = sessions.open(token).orElseThrow(() -> new HttpException(
-                403, "This link was used already, or is older than a minute. 'osmia dashboard' gives a new one."));
+        Session session = sessions.open(token, browser(exchange)).orElseThrow(() -> new HttpException(
+                403, "This link was already used, or is older than a minute. Run 'osmia dashboard' to get a new one."));
         respond(exchange, handOver(session, exchange, secure));
+    }
+
+    /** See {@link Session#browser}. */
+    private static String browser(HttpExchange exchange) {
+        return exchange.header("Osmia-Browser").filter(secret -> secret.length() <= LONGEST_TOKEN).orElse("");
     }
 
     /** Sets the cookie of a new session, and returns the answer with its key. */
@@ -88,13 +98,13 @@ final class Dashboard {
         try (WebSocket socket = new WebSocket(exchange, share)) {
             if (session.isEmpty()) {
                 socket.close(Bridge.SESSION_ENDED,
-                        "This browser has no session. 'osmia dashboard' gives a link that opens one.");
+                        "You are not signed in. Run 'osmia dashboard' to get a sign-in link.");
                 return;
             }
             ApiUser user = session.get().userAt(exchange.clientAddress());
             ManagedChannel api = endpoints.openAs(user);
             try {
-                new Bridge(socket, api, () -> endpoints.openAs(user), session.get(), sessions).run();
+                new Bridge(socket, api, () -> endpoints.openAs(user), session.get(), sessions, results).run();
             } finally {
                 api.shutdownNow();
             }

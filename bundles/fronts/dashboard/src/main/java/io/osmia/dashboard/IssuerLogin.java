@@ -119,7 +119,7 @@ final class IssuerLogin {
                     .parseString(new String(exchange.body().readNBytes(LONGEST_REQUEST), StandardCharsets.UTF_8))
                     .getAsJsonObject();
         } catch (JsonParseException | IllegalStateException e) {
-            throw new HttpException(400, "the request is no JSON object");
+            throw new HttpException(400, "the request is not a JSON object");
         }
     }
 

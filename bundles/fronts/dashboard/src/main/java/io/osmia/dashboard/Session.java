@@ -10,8 +10,9 @@ import java.util.List;
  * host; the key is in the storage of the pages, which other ports cannot read.
  *
  * @param caller the user who asked for the link
+ * @param browser a secret that the pages choose, the same for all sessions of one browser; it can only end them. May be empty.
  */
-record Session(String cookie, String key, ApiUser caller, Instant end) {
+record Session(String cookie, String key, ApiUser caller, String browser, Instant end) {
 
     private static final String WAY = "dashboard";
 

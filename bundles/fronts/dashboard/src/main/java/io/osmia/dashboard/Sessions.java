@@ -34,25 +34,24 @@ final class Sessions {
 
     /** The token of a new link. */
     synchronized String link(ApiUser caller) {
-        return add(links, caller, LINK_TIME).cookie();
+        return add(links, caller, "", LINK_TIME).cookie();
     }
 
     /** Uses up a link; empty if it is unknown, used or expired. */
-    synchronized Optional<Session> open(String token) {
+    synchronized Optional<Session> open(String token, String browser) {
         return Optional.ofNullable(links.remove(token))
                 .filter(this::isInTime)
-                .map(link -> open(link.caller()));
+                .map(link -> open(link.caller(), browser));
     }
 
-    synchronized Session open(ApiUser user) {
-        return add(sessions, user, SESSION_TIME);
+    synchronized Session open(ApiUser user, String browser) {
+        return add(sessions, user, browser, SESSION_TIME);
     }
 
     synchronized Optional<Session> find(String cookie, String key) {
         return Optional.ofNullable(sessions.get(cookie))
                 .filter(this::isInTime)
-                .filter(session -> MessageDigest.isEqual(
-                        session.key().getBytes(StandardCharsets.UTF_8), key.getBytes(StandardCharsets.UTF_8)));
+                .filter(session -> isSameSecret(session.key(), key));
     }
 
     boolean isOpen(Session session) {
@@ -63,8 +62,19 @@ final class Sessions {
         sessions.remove(session.cookie());
     }
 
-    private Session add(Map<String, Session> table, ApiUser caller, Duration time) {
-        Session added = new Session(secret(), secret(), caller, clock.instant().plus(time));
+    /** Each link opens another session, so the tabs of one browser may have several. */
+    synchronized void signOut(String browser) {
+        if (!browser.isEmpty()) {
+            sessions.values().removeIf(session -> isSameSecret(session.browser(), browser));
+        }
+    }
+
+    private static boolean isSameSecret(String known, String given) {
+        return MessageDigest.isEqual(known.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Session add(Map<String, Session> table, ApiUser caller, String browser, Duration time) {
+        Session added = new Session(secret(), secret(), caller, browser, clock.instant().plus(time));
         table.values().removeIf(session -> !isInTime(session));
         List<Session> own = table.values().stream().filter(session -> session.name().equals(added.name())).toList();
         if (own.size() >= MOST) {

@@ -23,6 +23,7 @@ import io.osmia.wire.osmia.SubmitDeploymentRequest;
 import io.osmia.wire.osmia.TrialRequest;
 import io.osmia.wire.swarmkit.Service;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Plans or makes one change of a stack, as a client with the rights of the page's user. */
@@ -54,7 +55,7 @@ final class StackAction {
                 case ROLL_BACK -> planOrApply(rollback(), this::deploy);
                 case PROMOTE -> planOrApply(StackPromotion.of(name, services()).asUpdates(), operation::apply);
                 case REMOVE -> planOrApply(new StackChanges(found(stacks.removal(name).changes())), operation::apply);
-                case UNRECOGNIZED -> throw new StackException("the action is unknown; load the page again");
+                case UNRECOGNIZED -> throw new StackException("the manager does not know this action; reload the page");
             }
         } catch (StackException e) {
             response.addAllProblems(e.problems());
@@ -93,17 +94,19 @@ final class StackAction {
     }
 
     private void planOrApply(StackChanges changes, Consumer<StackChanges> apply) {
-        response.setFingerprint(fingerprint(changes)).addAllMounts(changes.mounts());
+        String prefix = hash(changes) + ".";
+        response.addAllMounts(changes.mounts());
         if (request.getFingerprint().isEmpty()) {
-            response.setPlan(plan(changes));
-        } else if (request.getFingerprint().equals(response.getFingerprint())) {
+            // The random part tells equal plans apart in StackResults.
+            response.setPlan(plan(changes)).setFingerprint(prefix + UUID.randomUUID());
+        } else if (request.getFingerprint().startsWith(prefix)) {
             apply.accept(changes);
             response.setApplied(true);
         }
     }
 
     /** Without the versions of services, which also grow with the progress of an update. The text of a message has its maps sorted. */
-    private static String fingerprint(StackChanges changes) {
+    private static String hash(StackChanges changes) {
         Hasher hash = Hashing.sha256().newHasher();
         for (StackChange change : changes.changes()) {
             TrialRequest.Builder write = change.request().toBuilder();

@@ -18,10 +18,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The call {@value #METHOD}. It has a channel of its own, so a page that leaves does not stop a deployment halfway. */
+/** The call {@value #METHOD} or {@value #RESULT_METHOD}. It has a channel of its own, so a page that leaves does not stop a deployment halfway. */
 final class StackCall implements PageCall {
 
     static final String METHOD = "Page/Stack";
+
+    /** Asks for the result of the change with the request's fingerprint, after the connection was lost. */
+    static final String RESULT_METHOD = "Page/StackResult";
 
     private static final Logger LOG = LoggerFactory.getLogger(StackCall.class);
 
@@ -29,19 +32,24 @@ final class StackCall implements PageCall {
     private static final long CHARACTER = 4;
 
     private final long id;
+    private final String method;
     private final Supplier<ManagedChannel> channels;
     private final WebSocket socket;
-    private final ClientRole role;
+    private final Session session;
+    private final StackResults results;
     private final Runnable ended;
 
     /** Only the reader of the socket uses this field. */
     private boolean started;
 
-    StackCall(long id, Supplier<ManagedChannel> channels, WebSocket socket, ClientRole role, Runnable ended) {
+    StackCall(long id, String method, Supplier<ManagedChannel> channels, WebSocket socket, Session session,
+            StackResults results, Runnable ended) {
         this.id = id;
+        this.method = method;
         this.channels = channels;
         this.socket = socket;
-        this.role = role;
+        this.session = session;
+        this.results = results;
         this.ended = ended;
     }
 
@@ -66,14 +74,14 @@ final class StackCall implements PageCall {
     }
 
     private Status answer(String json) {
-        try (MemoryLease memory = MemoryBudget.PROCESS.lease(MemoryShare.of(role))) {
+        try (MemoryLease memory = MemoryBudget.PROCESS.lease(MemoryShare.of(session.role()))) {
             memory.add(StackOperation.LEAST_MEMORY + CHARACTER * json.length());
             PageStackRequest.Builder request = PageStackRequest.newBuilder();
             JsonFormat.parser().merge(json, request);
-            if (role == ClientRole.VIEWER && request.getAction() != PageStackRequest.Action.EXPORT) {
+            if (session.role() == ClientRole.VIEWER && !isExport(request)) {
                 return Status.PERMISSION_DENIED.withDescription("a viewer cannot change a stack");
             }
-            String answer = MessageJson.print(run(request.build(), memory), size -> memory.add(memory.missing(size)));
+            String answer = MessageJson.print(respond(request.build(), memory), size -> memory.add(memory.missing(size)));
             socket.send("{\"id\":" + id + ",\"message\":", answer, "}");
             return Status.OK;
         } catch (InvalidProtocolBufferException e) {
@@ -84,8 +92,21 @@ final class StackCall implements PageCall {
             return Status.CANCELLED;
         } catch (RuntimeException e) {
             LOG.warn("A page's action on a stack has failed", e);
-            return Status.INTERNAL.withDescription("the action has failed; the manager's log has the cause");
+            return Status.INTERNAL.withDescription(StackResults.INTERNAL_ERROR);
         }
+    }
+
+    private static boolean isExport(PageStackRequest.Builder request) {
+        return request.getAction() == PageStackRequest.Action.EXPORT && request.getFingerprint().isEmpty();
+    }
+
+    private PageStackResponse respond(PageStackRequest request, MemoryLease memory) {
+        String fingerprint = request.getFingerprint();
+        if (method.equals(RESULT_METHOD)) {
+            return results.await(session, fingerprint);
+        }
+        return fingerprint.isEmpty() ? run(request, memory)
+                : results.applyOnce(session, fingerprint, () -> run(request, memory));
     }
 
     private PageStackResponse run(PageStackRequest request, MemoryLease memory) {

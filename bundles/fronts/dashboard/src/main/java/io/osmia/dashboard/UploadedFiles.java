@@ -36,11 +36,11 @@ final class UploadedFiles implements FileSource {
     public InputStream open(Path file) throws IOException {
         ByteString content = files.get(name(file));
         if (content == null) {
-            throw new IOException("it was not uploaded; add it to the further files");
+            throw new IOException("it was not uploaded; add it under \"Further files\"");
         }
         Path first = opened.computeIfAbsent(name(file), _ -> file);
         if (!first.equals(file)) {
-            throw new IOException("uploads have no folders, and " + first + " has the same name; rename one of them");
+            throw new IOException("uploaded files are matched by file name, and " + first + " has the same name; rename one of them");
         }
         expanded(content::size);
         return content.newInput();

@@ -67,7 +67,7 @@ final class WebSocket implements AutoCloseable {
         received = MemoryBudget.PROCESS.lease(share);
         Optional<String> key = exchange.header("Sec-WebSocket-Key");
         if (key.isEmpty() || !exchange.header("Sec-WebSocket-Version").orElse("").equals("13")) {
-            throw new HttpException(400, exchange.path() + " is a WebSocket, of version 13");
+            throw new HttpException(400, exchange.path() + " only accepts WebSocket connections of version 13");
         }
         input = exchange.rawInput();
         output = exchange.rawOutput();
@@ -94,7 +94,7 @@ final class WebSocket implements AutoCloseable {
         try {
             return nextText();
         } catch (MemoryRefusal refusal) {
-            close(refusal.isTemporary() ? TRY_AGAIN_LATER : TOO_BIG, "the manager has no memory for this message");
+            close(refusal.isTemporary() ? TRY_AGAIN_LATER : TOO_BIG, "the manager does not have enough memory for this message");
             return Optional.empty();
         }
     }

@@ -19,10 +19,10 @@ class SessionsTest {
         String early = sessions.link(ApiUser.LOCAL);
         String late = sessions.link(ApiUser.LOCAL);
         now = now.plusSeconds(59);
-        assertThat(sessions.open(early)).isPresent();
-        assertThat(sessions.open(early)).isEmpty();
+        assertThat(sessions.open(early, "")).isPresent();
+        assertThat(sessions.open(early, "")).isEmpty();
         now = now.plusSeconds(1);
-        assertThat(sessions.open(late)).isEmpty();
+        assertThat(sessions.open(late, "")).isEmpty();
     }
 
     @Test
@@ -43,7 +43,15 @@ class SessionsTest {
         assertThat(own.stream().filter(session -> !sessions.isOpen(session))).containsExactly(own.getFirst());
     }
 
+    @Test
+    void signingOutEndsAllSessionsOfOneBrowser() {
+        List<Session> all = Stream.of("mine", "mine", "other", "").map(browser -> sessions.open(ApiUser.LOCAL, browser)).toList();
+        sessions.signOut("mine");
+        sessions.signOut("");
+        assertThat(all).map(sessions::isOpen).containsExactly(false, false, true, true);
+    }
+
     private Session open(ApiUser user) {
-        return sessions.open(sessions.link(user)).orElseThrow();
+        return sessions.open(sessions.link(user), "").orElseThrow();
     }
 }

@@ -51,7 +51,7 @@ class AuditTest extends TwoManagers {
 
         assertThat(lines(ListAuditRecordsRequest.newBuilder())).containsExactly(
                 "olaf tls Control.CreateSecret pw OK follower",
-                " socket Control.CreateSecret refused ALREADY_EXISTS leader",
+                "administrator socket Control.CreateSecret refused ALREADY_EXISTS leader",
                 "anna tls Control.CreateSecret  PERMISSION_DENIED leader");
         assertThat(lines(ListAuditRecordsRequest.newBuilder().setLimit(1))).singleElement().asString().contains("anna");
         assertThat(lines(ListAuditRecordsRequest.newBuilder().setName("olaf"))).hasSize(1);

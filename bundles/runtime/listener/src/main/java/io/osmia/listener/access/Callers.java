@@ -42,6 +42,9 @@ public final class Callers {
     /** Present together with the certificate. */
     static final Attributes.Key<PeerChain> CHAIN = Attributes.Key.create("osmia-chain");
 
+    /** The name in audit records of an administrator who has given none. */
+    private static final String ADMINISTRATOR = "administrator";
+
     private final Credentials credentials;
     private final Clock clock;
     private final Supplier<String> ownAddress;
@@ -108,7 +111,8 @@ public final class Callers {
         Caller manager =
                 new Caller(credentials.nodeId(), Credentials.MANAGER_NAME, credentials.clusterId(), ownAddress.get(),
                         true);
-        return attributes(manager, user, user.name(), user.name().isEmpty() ? "" : ClientRole.OPERATOR.word()).build();
+        return user.name().isEmpty() ? attributes(manager, user, ADMINISTRATOR, "").build()
+                : attributes(manager, user, user.name(), ClientRole.OPERATOR.word()).build();
     }
 
     /** Without a certificate, all parts of the identity are empty. */
