@@ -57,7 +57,7 @@ const VIEWS = new Map(
 
 const Unknown = () => html`
   <${Page} title="No such page">
-    <${Empty} title="This address names no page"><a href=${href()}>Show the cluster</a><//>
+    <${Empty} title="There is no page at this address"><a href=${href()}>Show the cluster</a><//>
   <//>`;
 
 /** Keeps the navigation usable if a view fails. @param {{children: unknown}} props */

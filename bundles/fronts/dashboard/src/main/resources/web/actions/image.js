@@ -12,7 +12,7 @@ export const registry = (image) =>
  */
 export async function setImage(task, image) {
   const { container } = task;
-  if (!container) throw new Error('The task is no container.');
+  if (!container) throw new Error('This service does not run containers, so it has no image.');
   // The password of one registry must not be sent to another.
   if (registry(image) !== registry(container.image)) Object.assign(container, { pullOptions: undefined });
   // The platforms were resolved with the former digest.
@@ -25,6 +25,7 @@ export async function setImage(task, image) {
     digest && !image.includes('@') ? `${image}${/:[^/]*$/.test(image) ? '' : ':latest'}@${digest}` : image;
   if (platforms.length) task.placement = { ...task.placement, platforms };
   return (
-    problem && `The image could not be resolved: ${problem}. Each node pulls it, or uses its local image of that name.`
+    problem &&
+    `The image could not be resolved: ${problem}. Each node will try to pull it, or use its local image with that name.`
   );
 }

@@ -10,7 +10,7 @@ const LOOPBACK = /^(127\.[\d.]+|localhost|\[[0:]+1\]):\d+$/;
 /** @param {{leaderId: string}} props */
 export const JoinAction = ({ leaderId }) => html`
   <${FormAction} forOperators primary label="Add a node" offered=${Boolean(leaderId)}
-    explanation="Install Osmia on the machine, and run this command there. Anyone with its token can join.">
+    explanation="Install Osmia on the machine, and run this command there. Keep the token secret: anyone who has it can join the cluster.">
     <${Commands} leaderId=${leaderId} />
   <//>`;
 
@@ -28,8 +28,8 @@ function Commands({ leaderId }) {
       LOOPBACK.test(address) &&
       html`
         <${Notice} tone="warn">
-          <p>No other machine can join: the manager has a loopback address, as with quickstart.</p>
-          <p>For several machines, start it with <code>osmia node</code> and an address of its network.</p>
+          <p>No other machine can join: this manager only listens on a loopback address, as it does after <code>osmia quickstart</code>.</p>
+          <p>To add machines, start the manager with <code>osmia node</code> on an address that they can reach.</p>
         <//>`
     }
     ${command(tokens.worker)}

@@ -32,11 +32,11 @@ export function NodeActions({ node }) {
     <${Action} forOperators label="Remove a label" subject=${nodeName(node)} offered=${keys.length > 0} prepare=${removeLabel}
       field=${{ label: 'Key', initial: keys[0], attributes: {} }} />
     <${Action} forOperators label="Make manager" subject=${nodeName(node)} offered=${!manager} prepare=${setRole('MANAGER')}
-      explanation="The node gets the cluster's state with all secrets, and counts for the quorum. Keep an odd number of managers." />
+      explanation="The node gets a copy of the cluster's state, including all secrets, and counts towards the quorum. Keep an odd number of managers." />
     <${Action} forOperators label="Make worker" subject=${nodeName(node)} offered=${manager} prepare=${setRole('WORKER')}
       explanation="The node leaves the quorum, and no longer serves the API or a dashboard." />
     <${Action} forOperators label="Activate" subject=${nodeName(node)} offered=${node.availability !== 'ACTIVE'} prepare=${set('ACTIVE')}
-      explanation="The node gets tasks again. Running tasks do not move back until their service is rebalanced." />
+      explanation="New tasks can be scheduled on the node again. Running tasks do not move back until their service is rebalanced." />
     <${Action} forOperators label="Drain" subject=${nodeName(node)} offered=${node.availability !== 'DRAIN'} prepare=${set('DRAIN')}
       explanation="The tasks of the node move to other nodes, and it gets no new ones." />`;
 }

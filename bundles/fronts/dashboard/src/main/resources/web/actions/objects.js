@@ -24,9 +24,9 @@ function annotations(form) {
 function Names() {
   const operator = useOperator();
   return html`
-    <${Field} label="Name" name="name" required hint=${operator ? '' : 'It begins with its stack, such as shop_db.'} />
+    <${Field} label="Name" name="name" required hint=${operator ? '' : 'Start the name with the name of the stack, such as shop_db.'} />
     <${Field} label="Stack" name="stack" required=${!operator}
-      hint="${operator ? 'Optional.' : 'A stack of your team.'} It is removed with that stack." />`;
+      hint="${operator ? 'Optional.' : 'A stack of your team.'} Removing that stack also removes this object." />`;
 }
 
 /** @param {{kind: 'Secret' | 'Config'}} props */
@@ -34,7 +34,7 @@ export function CreateWithData({ kind }) {
   async function submit(/** @type {FormData} */ form) {
     const file = /** @type {File} */ (form.get('file'));
     const typed = String(form.get('content'));
-    if (Boolean(file.name) === Boolean(typed)) throw new Error('Give either the content or a file.');
+    if (Boolean(file.name) === Boolean(typed)) throw new Error('Enter either the content or a file, but not both.');
     const data = await encoded(typed ? new Blob([typed]) : file);
     await call(`Control/Create${kind}`, { spec: { annotations: annotations(form), data } });
   }

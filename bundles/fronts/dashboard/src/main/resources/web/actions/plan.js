@@ -31,8 +31,8 @@ function Changed({ change: { action, kind, name, fields } }) {
 function Outcome({ outcome }) {
   if (outcome === 'UNSPECIFIED') return null;
   if (outcome === 'NO_CHANGE') return html`<${Notice} tone="idle">Nothing would change.<//>`;
-  if (outcome === 'CHANGE') return html`<${Notice} tone="good">The cluster would converge.<//>`;
-  return html`<${Notice} tone="warn"><strong>A service would be short of tasks.</strong><//>`;
+  if (outcome === 'CHANGE') return html`<${Notice} tone="good">The cluster can apply this change.<//>`;
+  return html`<${Notice} tone="warn"><strong>Some tasks could not be started.</strong><//>`;
 }
 
 /** @param {{service: Wire.ServicePlan}} props */
@@ -47,29 +47,29 @@ function Tasks({ service }) {
     <div class="effect stack">
       <div>
         <h3><${Text} value=${service.name} />: ${effects.join(', ') || 'no task changes'}</h3>
-        <p class="muted">Running: ${before} now, at least ${fewest} meanwhile, ${after} at the end</p>
+        <p class="muted">Running tasks: ${before} now, at least ${fewest} during the change, ${after} afterwards</p>
       </div>
       ${service.withoutData.map((text) => html`<${Notice} tone="warn"><${Text} value=${text} /><//>`)}
       ${service.pending.map((pending) => html`<${Waiting} pending=${pending} />`)}
       <ol class="steps">
         ${waves.map(([wave, steps]) => html`<${Wave} wave=${wave} steps=${steps} />`)}
-        ${more > 0 && html`<li><span /><span class="muted">and ${counted(more, 'more wave')}</span></li>`}
+        ${more > 0 && html`<li><span /><span class="muted">and ${count(more)} more ${more === 1 ? 'batch' : 'batches'}</span></li>`}
       </ol>
-      ${service.awaitsPromotion && html`<p>Then the update waits for its promotion.</p>`}
+      ${service.awaitsPromotion && html`<p>The update then pauses until you promote it.</p>`}
     </div>`;
 }
 
 /** @param {{pending: Wire.PendingTasks}} props */
 const Waiting = ({ pending }) => html`
   <div class="warn">
-    <strong class="toned">${counted(pending.count, 'task')} would wait:</strong> <${Text} value=${pending.reason} />
+    <strong class="toned">${counted(pending.count, 'task')} would stay pending:</strong> <${Text} value=${pending.reason} />
     <ul class="muted">${pending.details.map((detail) => html`<li><${Text} value=${detail} limit=${1000} /></li>`)}</ul>
   </div>`;
 
 /** @param {{wave: number, steps: Wire.PlanStep[]}} props */
 const Wave = ({ wave, steps }) => html`
   <li>
-    <span class="muted">Wave ${wave}</span>
+    <span class="muted">Batch ${wave}</span>
     <ul class="tags">
       ${steps.slice(0, MOST_STEPS).map((step) => html`<${Step} step=${step} />`)}
       ${steps.length > MOST_STEPS && html`<li class="muted">and ${count(steps.length - MOST_STEPS)} more</li>`}

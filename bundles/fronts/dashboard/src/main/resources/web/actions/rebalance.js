@@ -10,5 +10,5 @@ export function RebalanceAction({ subject, serviceIds, offered }) {
   });
   return html`
     <${Action} forOperators label="Rebalance" subject=${subject} offered=${offered} prepare=${rebalance}
-      explanation="Moves the fewest tasks that give the placement which the strategy would choose now." />`;
+      explanation="Redistributes running tasks, for example after a node was added. Moves as few tasks as possible." />`;
 }

@@ -122,8 +122,8 @@ function Dialog({ label, explanation, nodes, update = false, rollback, onChanged
         <div class="plan stack" aria-live="polite">
           ${[problem, run?.error].map((text) => text && html`<${Notice} tone="bad"><${Text} value=${text} limit=${1000} /><//>`)}
           ${impacts.slice(0, SHOWN_NODES).map((text) => html`<${Notice} tone="warn"><${Text} value=${text} limit=${1000} /><//>`)}
-          ${harmful && html`<${Notice} tone="bad">This update harms tasks. Only osmia plugin update --force makes it.<//>`}
-          ${away > 0 && html`<${Notice} tone="warn">No answer from ${counted(away, 'node')}. A node gets the change when it returns.<//>`}
+          ${harmful && html`<${Notice} tone="bad">This update would disrupt the tasks above. To apply it anyway, run 'osmia plugin update --force'.<//>`}
+          ${away > 0 && html`<${Notice} tone="warn">No answer from ${counted(away, 'node')}. Each gets the change when it is back.<//>`}
           ${change?.nodes.length === 0 && html`<${Notice} tone="idle">No node needs this change.<//>`}
           ${change && run && html`<${Progress} nodes=${change.nodes} run=${run} />`}
         </div>
@@ -164,6 +164,8 @@ function describeImpact({ effect, tasks, reason }) {
 
 /** @param {Wire.PluginChange} change */
 function describe({ kind, name, formerVersion, version, workloads, dryRun }) {
-  const handed = workloads ? `; ${counted(workloads, 'running task')} ${dryRun ? 'would be ' : ''}handed over` : '';
+  const handed = workloads
+    ? `; ${counted(workloads, 'running task')} ${dryRun ? 'would be ' : ''}taken over by the new version`
+    : '';
   return `${kind} ${name}: ${formerVersion || 'not installed'} → ${version || 'removed'}${handed}`;
 }

@@ -58,19 +58,19 @@ export function ServiceActions({ service, stored }) {
   };
   return html`
     <${Action} label="Promote" subject=${name} offered=${awaitsPromotion(service)} prepare=${promote} primary
-      explanation="After canaries, the update continues. In a blue-green update, the new set gets all new connections." />
+      explanation="Continues a canary update with the remaining tasks, or switches new connections to the new tasks of a blue-green update." />
     <${FormAction} label="Run now" subject=${name} offered=${isJob(service)} submit=${() => call('Jobs/RunJob', { serviceId: id })}
-      explanation="Starts a run of the job. If one is in progress, the job's rule for overlaps applies." />
+      explanation="Starts the job now. If it is already running, its overlap setting decides what happens." />
     <${Action} label="Scale" subject=${name} offered=${Boolean(replicated)} prepare=${scale} field=${replicas} />
     <${Action} label="Change image" subject=${name} offered=${Boolean(task.container)} prepare=${changeImage}
       field=${image} />
     <${EditAction} service=${service} spec=${stored.spec} />
     <${Action} label="Restart" subject=${name} offered=${!annotations.labels['osmia.schedule']} prepare=${restart}
-      explanation="Replaces each task, with the update settings of the service." />
+      explanation="Replaces all tasks in a rolling update, using the service's update settings." />
     <${RebalanceAction} subject=${name} serviceIds=${[id]} offered=${Boolean(replicated) && !isUpdating(service)} />
     <${Action} label="Roll back" subject=${name} offered=${Boolean(stored.previousSpec)} prepare=${rollBack}
-      explanation="Takes back the last change of the service." />
-    <${Action} label="Remove" subject=${name} prepare=${remove} danger explanation="Stops the tasks and removes the service. Volumes stay." />`;
+      explanation="Reverts the service to its previous revision." />
+    <${Action} label="Remove" subject=${name} prepare=${remove} danger explanation="Stops the tasks and removes the service. Volumes are kept." />`;
 }
 
 /** As `osmia service rollback --to`. @param {{service: Wire.ServiceSummary, number: string, spec: Wire.ServiceSpec}} props */
@@ -90,5 +90,5 @@ export function RestoreAction({ service, number, spec: former }) {
     });
   return html`
     <${Action} label="Roll back to ${number}" subject=${service.name} prepare=${restore}
-      explanation="Updates the service to the spec of this revision. The number of replicas stays." />`;
+      explanation="Updates the service to the spec of this revision. The number of replicas does not change." />`;
 }

@@ -51,12 +51,12 @@ export const StackActions = ({ stack, services }) => html`
     prepare=${() => promotion(stack, services)} explanation="Promotes all canary and blue-green updates of the stack." />
   <${Action} label="Roll back" subject=${stack} offered=${services.length > 0}
     prepare=${preparation({ stack, action: 'ROLL_BACK' }, () => go('stacks', stack))}
-    explanation="Takes all services back to the last revision that ran." />
+    explanation="Rolls all services back to the last revision that ran successfully." />
   <${Action} label="Remove" subject=${stack} offered=${services.length > 0} danger
     prepare=${preparation({ stack, action: 'REMOVE' }, () => go('stacks'))}
-    explanation="Removes these objects and the history of the stack. Volumes stay." />`;
+    explanation="Removes these objects and the history of the stack. Volumes are kept." />`;
 
 /** @param {{stack: string, revision: string}} props */
 export const RestoreStack = ({ stack, revision }) => html`
   <${Action} label="Roll back to ${revision}" subject=${stack} prepare=${preparation({ stack, revision, action: 'ROLL_BACK' })}
-    explanation="Takes all services back to this revision." />`;
+    explanation="Rolls all services back to this revision." />`;

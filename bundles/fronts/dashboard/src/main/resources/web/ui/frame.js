@@ -76,7 +76,7 @@ export function Frame({ section, summary, children }) {
         <div class="session">
           ${user && html`<span class="user muted"><${Text} value=${user.name} /> · ${user.role}${user.teams && ` of ${user.teams.join(', ')}`}</span>`}
           <${State} tone=${state === 'open' ? 'good' : 'warn'}>${state === 'open' ? 'live' : lost ? 'offline' : 'connecting'}<//>
-          <button title="Light or dark" aria-label="Light or dark" onClick=${switchTheme}><${Icon} name="theme" /></button>
+          <button title="Switch between light and dark theme" aria-label="Switch between light and dark theme" onClick=${switchTheme}><${Icon} name="theme" /></button>
           <button title="Sign out" aria-label="Sign out" onClick=${signOut}><${Icon} name="leave" /></button>
         </div>
       </header>
@@ -86,7 +86,7 @@ export function Frame({ section, summary, children }) {
             lost &&
             html`
               <${Notice} tone="warn">
-                <strong>The connection to the manager is lost.</strong> This is the last known state. Reconnecting…
+                <strong>The connection to the manager is lost.</strong> This page shows the last known state. Reconnecting…
               <//>`
           }
           ${
@@ -106,5 +106,5 @@ const ProblemCount = ({ summary }) =>
   summary.concernsTotal > 0 &&
   html`
     <span class="badge ${summary.concerns[0]?.severity === 'CRITICAL' ? 'bad' : 'warn'}">
-      ${summary.concernsTotal}<span class="unseen"> to attend to</span>
+      ${summary.concernsTotal}<span class="unseen"> open problems</span>
     </span>`;

@@ -30,7 +30,7 @@ function withEngineState(plugin, labels) {
 
 /** @param {Wire.NodeSummary} node @returns {Promise<NodePlugins>} */
 async function ask({ id, hostname, state, engineLabels }) {
-  if (state !== 'READY') return { id, hostname, plugins: [], away: 'The node is not ready.' };
+  if (state !== 'READY') return { id, hostname, plugins: [], away: 'The node is down or not ready.' };
   const report = await call('NodePlugins/Order', { nodeId: id, list: {} }).catch((error) => ({
     list: undefined,
     refusal: { reason: error.message },

@@ -18,7 +18,7 @@ export function ProblemList({ problems: given, total = 0, folded = 4 }) {
   const problems = byCause.get('') ?? [];
   if (!problems.length) return null;
   return html`
-    <ul class="problems card" aria-label=${problems[0]?.ended ? 'Ended' : 'Needs attention'}>
+    <ul class="problems card" aria-label=${problems[0]?.ended ? 'Resolved' : 'Needs attention'}>
       ${(all ? problems : problems.slice(0, folded)).map(
         (problem) => html`<${Item} key=${problem.key + (problem.ended ?? '')} problem=${problem}
         effects=${byCause.get(problem.key)} />`,
@@ -30,7 +30,7 @@ export function ProblemList({ problems: given, total = 0, folded = 4 }) {
             <button aria-expanded=${all} onClick=${() => setAll(!all)}>
               ${all ? 'Show fewer' : `Show ${problems.length - folded} more`}
             </button>
-            ${total > problems.length && `${count(total)} in all; these are the most severe.`}
+            ${total > problems.length && `${count(total)} in total; these are the most severe.`}
           </li>`
       }
     </ul>`;
@@ -70,8 +70,8 @@ function Item({ problem, effects }) {
         )}
       </div>
       <footer class="muted">
-        <span>${problem.code}${problem.since && html`, began <${Time} value=${problem.since} />`}</span>
-        <p>${problem.ended ? html`ended <${Time} value=${problem.ended} />` : html`<${Acknowledgement} problem=${problem} />`}</p>
+        <span>${problem.code}${problem.since && html`, started <${Time} value=${problem.since} />`}</span>
+        <p>${problem.ended ? html`resolved <${Time} value=${problem.ended} />` : html`<${Acknowledgement} problem=${problem} />`}</p>
       </footer>
     </li>`;
 }
@@ -90,6 +90,6 @@ function Acknowledgement({ problem: { key, acknowledgement } }) {
   };
   const choices = acknowledgement
     ? [html`acknowledged by <${Text} value=${acknowledgement.by} />${' '}`, button('Undo', { undo: true })]
-    : [button('Acknowledge', {}), button('For a day', { duration: '86400s' })];
+    : [button('Acknowledge', {}), button('Acknowledge for a day', { duration: '86400s' })];
   return html`${choices}<${Text} value=${error} />`;
 }

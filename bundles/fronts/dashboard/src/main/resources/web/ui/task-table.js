@@ -39,7 +39,7 @@ const COLUMNS = [
     from: 'wide',
     width: '16%',
     cell: (task) =>
-      html`${task.outdated && html`<span class="badge">former spec</span> `}<${Text} value=${imageName(task.image)} />`,
+      html`${task.outdated && html`<span class="badge">outdated</span> `}<${Text} value=${imageName(task.image)} />`,
   },
   {
     name: 'Message',
@@ -88,7 +88,7 @@ export function TaskTable({ owner, title, command }) {
   ];
   return html`
     <${Section} title=${html`${title} <span class="muted">${data && count(data.total)}</span>`}
-      tools=${html`<${Checkbox} checked=${Boolean(history)} onChange=${showEnded}>Show ended tasks<//>`}>
+      tools=${html`<${Checkbox} checked=${Boolean(history)} onChange=${showEnded}>Show stopped tasks<//>`}>
       ${!data && html`<${Pending} error=${error} />`}
       ${data?.total === 0 && html`<${Empty} title="No tasks" command=${command} />`}
       ${

@@ -64,7 +64,7 @@ export async function undoWarning(stack) {
   if (!stack) return '';
   const followed = (await runCommand('git ls', {}).then(rowsOf, () => [])).find(({ words }) => words[0] === stack);
   if (!followed)
-    return `The next deployment of the stack ${stack} undoes this change. To keep it, make it in the stack's file too.`;
+    return `The next deployment of the stack ${stack} undoes this change. To keep it, also make the change in the Compose file.`;
   const [, repository, branch] = followed.words;
-  return `The stack ${stack} follows ${branch} of ${repository}. The next commit that changes the stack undoes this change. To keep it, commit it.`;
+  return `The stack ${stack} is deployed from the branch ${branch} of ${repository}. The next commit that changes the stack undoes this change. To keep it, commit it.`;
 }

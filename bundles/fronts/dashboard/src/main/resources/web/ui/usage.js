@@ -17,10 +17,10 @@ const MOST_TASKS = 500;
 export const Usage = ({ selector, running, command }) =>
   running > 0 &&
   html`
-  <${Section} title="Use">
+  <${Section} title="Resource usage">
     ${
       running > MOST_TASKS
-        ? html`<${Empty} title="This page measures up to ${count(MOST_TASKS)} tasks" command=${command} />`
+        ? html`<${Empty} title="Charts are only shown for up to ${count(MOST_TASKS)} tasks" command=${command} />`
         : html`<${Charts} selector=${selector} />`
     }
   <//>`;
@@ -34,7 +34,7 @@ function Charts({ selector }) {
   const unmeasured = tasks.filter((task) => task.problem);
   const problem =
     error?.message ??
-    (unmeasured[0] && `No figures for ${counted(unmeasured.length, 'task')}: ${unmeasured[0].problem}`);
+    (unmeasured[0] && `No statistics for ${counted(unmeasured.length, 'task')}: ${unmeasured[0].problem}`);
   return html`
     <div class="charts card">
       <${Chart} name="CPU, in % of a core" least=${12.5} format=${(/** @type {number} */ value) => `${value.toFixed(1)} %`}

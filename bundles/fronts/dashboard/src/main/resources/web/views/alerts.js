@@ -27,15 +27,15 @@ const COLUMNS = [
     from: 'medium',
     cell: ({ alert }) => `${alert.criticalOnly ? 'critical' : 'all'} problems${alert.events ? ', events' : ''}`,
   },
-  { name: 'After', from: 'wide', width: '6rem', key: waitMillis, cell: (status) => span(waitMillis(status)) },
+  { name: 'Delay', from: 'wide', width: '6rem', key: waitMillis, cell: (status) => span(waitMillis(status)) },
   {
     name: 'Actions',
     actions: true,
     width: '9.5rem',
     cell: ({ id: name }) => html`
-      <${FormAction} forOperators label="Test" subject=${name} explanation="Sends the beginning and the end of a test problem."
+      <${FormAction} forOperators label="Test" subject=${name} explanation="Sends two test notifications: one for a new problem, and one for its resolution."
         submit=${() => call('Alerts/TestAlert', { name }).then(() => 'The receiver has accepted both messages.')} />
-      <${FormAction} forOperators danger label="Remove" subject=${name} explanation="This receiver gets no further messages."
+      <${FormAction} forOperators danger label="Remove" subject=${name} explanation="No more notifications are sent to this receiver."
         submit=${() => call('Alerts/RemoveAlert', { name })} />`,
   },
 ];
@@ -59,7 +59,7 @@ function PresetField() {
   const named = (list, name) => list?.find((each) => each.name === name);
   const syntax = named(named(useCall('Commands/ListCommands', {}).data?.commands, 'alert')?.subcommands, 'add');
   const presets = new Set(['json', ...(named(syntax?.parameters, '--preset')?.choices ?? [])]);
-  return html`<label class="field">Form of a webhook<select name="preset">${[...presets].map((preset) => html`<option>${preset}</option>`)}</select></label>`;
+  return html`<label class="field">Webhook format<select name="preset">${[...presets].map((preset) => html`<option>${preset}</option>`)}</select></label>`;
 }
 
 export function Alerts() {
@@ -67,15 +67,15 @@ export function Alerts() {
   if (!data) return html`<${Pending} error=${error} />`;
   const rows = data.alerts.map((status) => ({ ...status, id: status.alert.name }));
   const tools = html`
-    <${FormAction} forOperators label="Add an alert" explanation="Sends the beginning and the end of each problem." submit=${add}>
+    <${FormAction} forOperators label="Add an alert" explanation="Sends a notification when a problem starts, and when it is resolved." submit=${add}>
       <${Field} label="Name" name="name" required />
       <${Field} label="URL" name="url" required hint="https:// for a webhook, smtps:// for mail. It is stored as a secret." />
       <div class="fields">
         <${PresetField} />
-        <${Field} label="Recipients of mail" name="to" />
-        <${Field} label="After" name="after" required defaultValue="1m" />
+        <${Field} label="Email recipients" name="to" />
+        <${Field} label="Delay before sending" name="after" required defaultValue="1m" />
       </div>
-      <label><input type="checkbox" name="critical" />Leave out warnings</label>
+      <label><input type="checkbox" name="critical" />Only critical problems</label>
     <//>`;
   return html`
     <${Section} title="Alerts" tools=${tools}>
@@ -83,7 +83,7 @@ export function Alerts() {
       ${
         rows.length
           ? html`<${Table} label="Alerts" columns=${COLUMNS} rows=${rows} />`
-          : html`<${Empty} title="Nobody is told of problems">An alert sends them to a chat, a pager or a mailbox.<//>`
+          : html`<${Empty} title="No alerts yet">Add an alert to be notified of problems by chat, pager or email.<//>`
       }
     <//>`;
 }

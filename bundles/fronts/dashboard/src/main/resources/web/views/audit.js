@@ -57,7 +57,7 @@ function Records() {
   const request = { name, object, changesOnly: Boolean(changes), limit: MOST_RECORDS };
   const { data, error } = useCall('Audit/ListAuditRecords', request, undefined, PERIOD_MILLIS);
   const filters = html`
-    <${Checkbox} checked=${Boolean(changes)} onChange=${(/** @type {boolean} */ on) => setChanges(on ? 'yes' : '')}>Leave out refusals<//>
+    <${Checkbox} checked=${Boolean(changes)} onChange=${(/** @type {boolean} */ on) => setChanges(on ? 'yes' : '')}>Hide denied requests<//>
     <div class="row">
       <${Filter} label="Caller" value=${name} onChange=${setName} />
       <${Filter} label="Object" value=${object} onChange=${setObject} />
@@ -69,7 +69,7 @@ function Records() {
       ${
         data.records.length
           ? html`<${WrappingTable} label="Audit records" columns=${COLUMNS} rows=${data.records.toReversed()} />`
-          : html`<${Empty} title="No record matches">A filter takes the whole name of a caller or an object.<//>`
+          : html`<${Empty} title="No record matches">Filters match exact names. Enter the full name of a caller or an object.<//>`
       }
       ${data.records.length === MOST_RECORDS && html`<p class="muted">These are the last ${MOST_RECORDS} records. The filters also find earlier ones.</p>`}
     <//>`;

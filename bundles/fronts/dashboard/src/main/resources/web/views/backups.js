@@ -36,7 +36,7 @@ const MANAGERS = [
   { name: 'Manager', cell: (row) => link('node', row.nodeId, row.hostname) },
   { name: 'Last backup', cell: (row) => lastBackup(row.backups.at(-1)?.time, troubleOf(row)) },
   { name: 'Next', cell: (row) => (row.due ? html`<${Time} value=${row.due} />` : 'not scheduled') },
-  { name: 'Copies elsewhere', from: 'wide', cell: (row) => (row.copies ? 'yes' : 'no') },
+  { name: 'Off-site copies', from: 'wide', cell: (row) => (row.copies ? 'yes' : 'no') },
   { name: 'Kept', from: 'medium', width: '6rem', number: true, cell: (row) => count(row.backups.length) },
   {
     name: 'Size',
@@ -62,7 +62,7 @@ async function verify() {
     ...checked.map((file) => file.error && `${file.path}: ${file.error}`),
   ].filter(Boolean);
   if (errors.length || !files.length) throw new Error(errors.join('; ') || 'There is no backup yet.');
-  return `Intact: ${count(checked.length)} of ${counted(files.length, 'backup')}.${checked.length < files.length ? ' The others need a key that their manager lacks.' : ''}`;
+  return `Intact: ${count(checked.length)} of ${counted(files.length, 'backup')}.${checked.length < files.length ? ' The others could not be checked, because their manager does not have their key.' : ''}`;
 }
 
 /** @param {{hostnames: Map<string, string>}} props */
@@ -82,12 +82,12 @@ function OfState({ hostnames }) {
 
 /** @type {Columns<Wire.SlotVolumes & {id: string, hostname?: string}>} */
 const SLOTS = [
-  { name: 'Slot', cell: (row) => link('service', row.serviceId, row.id) },
+  { name: 'Replica', cell: (row) => link('service', row.serviceId, row.id) },
   {
     name: 'Last backup',
     cell: ({ operation, backedUp, backupError, backupDoubt }) =>
       operation && operation.step !== 'ENDED'
-        ? html`<${State} tone="busy">${words(operation.kind)} runs<//>`
+        ? html`<${State} tone="busy">${words(operation.kind)} in progress<//>`
         : lastBackup(backedUp, backupError || backupDoubt),
   },
   {
@@ -106,7 +106,7 @@ const SLOTS = [
     width: '6rem',
     cell: ({ id, serviceId, slot }) => html`
       <${FormAction} label="Back up" subject=${id} submit=${() => call('LocalVolumes/BackUpVolumes', { serviceId, slot })}
-        explanation="The tasks that write these volumes pause for a moment. If they cannot, and have no backup command, they are stopped meanwhile." />`,
+        explanation="Tasks that write to these volumes are paused briefly. A task that cannot be paused and has no backup command is stopped during the backup." />`,
   },
 ];
 
@@ -122,11 +122,11 @@ function OfVolumes({ hostnames }) {
   }));
   return html`
     <${Section} title="Local volumes">
-      <${Failures} failures=${rows.map((row) => [row.id, row.backupError || (row.backupDoubt && `the last backup is suspect: ${row.backupDoubt}`)])} />
+      <${Failures} failures=${rows.map((row) => [row.id, row.backupError || (row.backupDoubt && `the last backup may be unusable: ${row.backupDoubt}`)])} />
       ${
         rows.length
           ? html`<${Table} label="Local volumes" columns=${SLOTS} rows=${rows} />`
-          : html`<${Empty} title="No task has a local volume">The label osmia.backup of a service saves its volumes on a schedule.<//>`
+          : html`<${Empty} title="No task has a local volume">To back up the volumes of a service on a schedule, give it the label osmia.backup.<//>`
       }
     <//>`;
 }

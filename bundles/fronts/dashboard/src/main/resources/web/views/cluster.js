@@ -30,7 +30,7 @@ export function Cluster({ summary }) {
   if (!nodes) return html`<${Pending} error=${error} />`;
   const tools = html`
     <${Shapes} />
-    <${Select} label="Mark" value=${marked} onChange=${setMarked}>
+    <${Select} label="Highlight" value=${marked} onChange=${setMarked}>
       <option value="">no service</option>
       ${services.map((service) => html`<option value=${service.id}>${visible(service.name)}</option>`)}
     <//>

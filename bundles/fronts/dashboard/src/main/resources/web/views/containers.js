@@ -72,7 +72,7 @@ export function Containers() {
       ${
         found.length
           ? html`<${Table} label="Containers" columns=${COLUMNS} rows=${found} />`
-          : html`<${Empty} title=${data.length ? 'No container matches' : 'No containers'}>This page lists the containers of docker run and Compose. Those of services are their tasks.<//>`
+          : html`<${Empty} title=${data.length ? 'No container matches' : 'No containers'}>This page lists containers started with docker run or docker compose. The containers of a service are on that service's page.<//>`
       }
     <//>`;
 }

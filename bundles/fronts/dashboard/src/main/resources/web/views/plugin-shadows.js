@@ -52,8 +52,8 @@ export function ShadowDecisions({ nodes, strategy }) {
         totals.length
           ? html`<${Table} label="Shadow decisions" columns=${TOTALS} rows=${totals} />`
           : html`
-            <${Empty} title="No strategy has decided in shadow" command="osmia cluster update --label-add osmia.strategy.shadow=${strategy ?? 'binpack'}">
-              A strategy in shadow chooses a node for each new task, but places none.
+            <${Empty} title="No placement strategy runs in shadow mode" command="osmia cluster update --label-add osmia.strategy.shadow=${strategy ?? 'binpack'}">
+              In shadow mode, a strategy records the node it would choose for each new task, so you can compare it with the active one.
             <//>`
       }
     <//>

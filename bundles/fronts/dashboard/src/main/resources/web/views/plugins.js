@@ -13,8 +13,7 @@ import { ShadowDecisions } from './plugin-shadows.js';
 /** @typedef {import('../ui/plugin-lists.js').NodePlugins} NodePlugins */
 /** @typedef {{nodes: NodePlugins[], onChanged: () => void}} Lists */
 
-const UPDATE =
-  'Replaces a plugin on one node after the other. An executor hands its running tasks over to the new version.';
+const UPDATE = 'Updates a plugin, one node at a time. The new version of an executor takes over the running tasks.';
 
 /** @param {{id?: string}} props id: the name of a plugin */
 export function Plugins({ id }) {
@@ -75,11 +74,11 @@ function All({ nodes, onChanged }) {
   const shipped = rows.filter((row) => !added.includes(row));
   const away = nodes.filter((node) => node.away);
   const actions = html`
-    <${RolloutAction} label="Install" explanation="Installs a new plugin on one node after the other." nodes=${nodes} onChanged=${onChanged} />
+    <${RolloutAction} label="Install" explanation="Installs a new plugin, one node at a time." nodes=${nodes} onChanged=${onChanged} />
     <${RolloutAction} label="Update" update explanation=${UPDATE} nodes=${nodes} onChanged=${onChanged} />`;
   return html`
     <${Page} title="Plugins" actions=${actions}>
-      ${away.length > 0 && html`<${Notice} tone="warn">No list from ${counted(away.length, 'node')}. <${Text} value="${away[0].hostname}: ${away[0].away}" /><//>`}
+      ${away.length > 0 && html`<${Notice} tone="warn">Could not list the plugins of ${counted(away.length, 'node')}. <${Text} value="${away[0].hostname}: ${away[0].away}" /><//>`}
       ${added.length > 0 && html`<${Section} title="Installed or replaced"><${WrappingTable} label="Installed plugins" columns=${COLUMNS} rows=${added} /><//>`}
       ${shipped.length > 0 && html`<${Section} title="Shipped with Osmia"><${WrappingTable} label="Plugins" columns=${COLUMNS} rows=${shipped} /><//>`}
       ${!rows.length && html`<${Empty} title="No plugins" command="osmia plugin install --all JAR" />`}
@@ -93,13 +92,15 @@ const NODE_COLUMNS = [
   { name: 'Version', cell: ({ plugin }) => plugin?.version },
   {
     name: 'State',
-    width: '8rem',
+    width: '9rem',
     cell({ node, plugin }) {
-      const { tone, word } = plugin ? condition(plugin) : { tone: 'idle', word: node.away ? 'unknown' : 'absent' };
+      const { tone, word } = plugin
+        ? condition(plugin)
+        : { tone: 'idle', word: node.away ? 'unknown' : 'not installed' };
       return html`<${State} tone=${tone}>${word}<//>`;
     },
   },
-  { name: 'Former version', from: 'medium', cell: ({ plugin }) => plugin?.formerVersion },
+  { name: 'Previous version', from: 'medium', cell: ({ plugin }) => plugin?.formerVersion },
   { name: 'Message', from: 'medium', width: '36%', cell: ({ node, plugin }) => plugin?.message ?? node.away },
 ];
 
@@ -120,7 +121,7 @@ function One({ name, nodes, onChanged }) {
     <${RolloutAction} label="Update" update explanation=${UPDATE} nodes=${nodes} onChanged=${onChanged} />
     <${RolloutAction} label="Roll back" offered=${Boolean(newest)} rollback=${newest ?? {}} onChanged=${onChanged}
       nodes=${nodes.filter((node) => node.away || activePlugin(node, name)?.version === newest?.version)}
-      explanation="The nodes with the newest version return to their former version, one after the other." />`;
+      explanation="Rolls the nodes that have the newest version back to their previous version, one at a time." />`;
   return html`
     <${Page} title=${name} crumbs=${[['Plugins', href('plugins')]]} state=${kind && html`<span class="badge"><${Text} value=${kind} /></span>`} actions=${actions}>
       <${Section} title="Node by node"><${Table} label="Node by node" columns=${NODE_COLUMNS} rows=${rows} /><//>

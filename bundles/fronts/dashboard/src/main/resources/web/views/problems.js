@@ -22,7 +22,7 @@ export function Problems({ summary }) {
     <${Page} title="Problems" actions=${html`<${Search} label="Find a problem" />`}>
       ${open ? html`<${ProblemList} problems=${open} folded=${20} />` : html`<${Empty} title=${found.length < all.length ? 'No open problem matches' : 'Nothing needs attention'} />`}
       ${known && html`<${Section} title="Acknowledged"><${ProblemList} problems=${known} /><//>`}
-      ${ended && html`<${Section} title="Ended"><${ProblemList} problems=${ended} /><//>`}
+      ${ended && html`<${Section} title="Resolved"><${ProblemList} problems=${ended} /><//>`}
       ${wholeCluster && html`<${Alerts} />`}
     <//>`;
 }

@@ -19,7 +19,7 @@ function certificate({ ends }) {
   if (!ends) return html`<span class="muted">–</span>`;
   const time = `${ends.replace(' ', 'T')}Z`;
   const valid = Date.parse(time) > Date.now();
-  return html`<${State} tone=${valid ? 'good' : 'bad'}>${valid ? 'ends' : 'ended'} <${Time} value=${time} /><//>`;
+  return html`<${State} tone=${valid ? 'good' : 'bad'}>${valid ? 'expires' : 'expired'} <${Time} value=${time} /><//>`;
 }
 
 /** @type {import('../ui/table.js').Column<Route>[]} */
@@ -68,9 +68,9 @@ export function Routes() {
   const actions = html`
     <${Search} label="Find a route" />
     <${FormAction} forOperators primary label="Enable HTTPS" offered=${!routes.length || routes.some((route) => route.problem)}
-      explanation="Deploys a proxy on ports 80 and 443 of every node, and orders certificates for all routes."
+      explanation="Deploys a proxy on ports 80 and 443 of every node, and requests certificates for all routes."
       submit=${enable}>
-      <${Field} label="Contact for Let's Encrypt" name="email" type="email" hint="Giving it accepts their terms. Names below localhost need none." />
+      <${Field} label="Email for Let's Encrypt" name="email" type="email" hint="By entering it you accept the terms of Let's Encrypt. Not needed for *.localhost names." />
       <label><input type="checkbox" name="own" />I run my own proxy</label>
     <//>`;
   return html`
@@ -80,7 +80,7 @@ export function Routes() {
       ${
         found.length
           ? html`<${Table} label="Routes" columns=${COLUMNS} rows=${found} />`
-          : html`<${Empty} title=${routes.length ? 'No route matches' : 'No routes yet'}>The label osmia.route gives a service an HTTPS address.<//>`
+          : html`<${Empty} title=${routes.length ? 'No route matches' : 'No routes yet'}>To give a service an HTTPS address, add the label osmia.route, such as shop.example.org:80.<//>`
       }
     <//>`;
 }

@@ -7,7 +7,7 @@ import { Objects } from '../ui/objects.js';
 const SECRETS = {
   title: 'Secrets',
   name: 'secret',
-  purpose: 'A secret reaches only the tasks that use it. This page never shows its data.',
+  purpose: 'A secret, such as a password, is only sent to the tasks that use it. This page never shows its data.',
   create: 'openssl rand -hex 16 | osmia secret create db-password -',
   createAction: html`<${CreateWithData} kind="Secret" />`,
   list: async (filters) => (await call('Control/ListSecrets', { filters })).secrets,
@@ -15,7 +15,7 @@ const SECRETS = {
   attach: (name) => `--secret-add ${name}`,
   references: (service) => service.secretIds,
   columns: [
-    { name: 'Kept by', from: 'medium', width: '9rem', cell: (secret) => secret.spec.driver?.name || 'the cluster' },
+    { name: 'Stored by', from: 'medium', width: '9rem', cell: (secret) => secret.spec.driver?.name || 'the cluster' },
     { name: 'Template', from: 'medium', width: '7rem', cell: (secret) => secret.spec.templating?.name },
   ],
 };

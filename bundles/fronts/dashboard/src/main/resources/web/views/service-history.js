@@ -58,7 +58,7 @@ export function Difference({ revision, former }) {
   if (!former)
     return html`<p class="muted">${revision.number === '1' ? 'The service was created.' : 'Earlier revisions are not kept.'}</p>`;
   if (!revision.spec || !former.spec)
-    return html`<p class="muted">A spec was too large to keep, so the differences are unknown.</p>`;
+    return html`<p class="muted">The differences cannot be shown, because one of the revisions was too large to store.</p>`;
   // Scaling makes no revision, so a difference of the replicas does not belong to this one.
   const fields = differences(former.spec, { ...revision.spec, replicated: former.spec.replicated });
   // The names of secrets and configs say more than their ids.

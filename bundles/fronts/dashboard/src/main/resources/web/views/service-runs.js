@@ -17,7 +17,7 @@ const TONES = { RUNNING: 'busy', SUCCEEDED: 'good', FAILED: 'bad', TIMED_OUT: 'b
 const COLUMNS = [
   { name: 'Run', width: '3.5rem', cell: (run) => run.started && run.iteration },
   { name: 'Result', cell: (run) => html`<${State} tone=${TONES[run.result] ?? 'idle'}>${words(run.result)}<//>` },
-  { name: 'Due', cell: (run) => html`<${Time} value=${run.due} />${run.requested && ', by hand'}` },
+  { name: 'Due', cell: (run) => html`<${Time} value=${run.due} />${run.requested && ', started manually'}` },
   {
     name: 'Duration',
     width: '5.5rem',

@@ -12,18 +12,18 @@ export function Spec({ spec }) {
   const health = container?.healthcheck;
   return html`
     <div class="columns">
-      <${Part} title="Program" otherwise="The task is no container." facts=${{
+      <${Part} title="Program" otherwise="This service does not run containers." facts=${{
         Image: container?.image,
         Command: tags(container?.command),
         Arguments: tags(container?.args),
         User: container?.user,
-        Folder: container?.dir,
+        'Working directory': container?.dir,
         Labels: labelTags(container?.labels),
       }} />
-      <${Part} title="Environment" otherwise="That of the image." facts=${{ Variables: tags(container?.env) }} />
+      <${Part} title="Environment" otherwise="Only the variables of the image." facts=${{ Variables: tags(container?.env) }} />
     </div>
     <div class="columns">
-      <${Part} title="Health check" otherwise="That of the image, if it has one." facts=${{
+      <${Part} title="Health check" otherwise="The image's health check, if it has one." facts=${{
         Test: tags(health?.test),
         Interval: given(health?.interval),
         Timeout: given(health?.timeout),
@@ -31,7 +31,7 @@ export function Spec({ spec }) {
         'Start period': given(health?.startPeriod),
       }} />
       <${Part} title="Mounts" otherwise="None." facts=${{
-        Folders: tags(container?.mounts?.map(mountText)),
+        'Volumes and bind mounts': tags(container?.mounts?.map(mountText)),
         Secrets: tags(container?.secrets?.map(fileText)),
         Configs: tags(container?.configs?.map(fileText)),
       }} />
@@ -40,7 +40,7 @@ export function Spec({ spec }) {
       <${Part} title="Placement" otherwise="On any node." facts=${{
         Constraints: tags(placement?.constraints),
         'Spread over': tags(placement?.preferences?.map((each) => each.spread?.spreadDescriptor ?? '')),
-        'Most on a node': number(placement?.maxReplicas),
+        'Max replicas per node': number(placement?.maxReplicas),
         Platforms: tags(placement?.platforms?.map((each) => `${each.os}/${each.architecture}`)),
       }} />
       <${Part} title="Restart and stop" otherwise="The defaults." facts=${{

@@ -29,7 +29,7 @@ export function Update({ service, spec }) {
   const { updateStatus: status, desired, tasks, outdated } = service;
   const blueGreen = spec.annotations.labels['osmia.update.order'] === 'blue-green';
   if (blueGreen && status?.state === 'COMPLETED' && tasks.running > desired) {
-    return html`<${Notice} tone="idle">The old set of tasks runs on without traffic, so a rollback is instant.<//>`;
+    return html`<${Notice} tone="idle">The old tasks keep running without traffic, so a rollback is instant.<//>`;
   }
   if (!status || !isUpdating(service)) return null;
   const rollback = status.state.startsWith('ROLLBACK');
@@ -68,7 +68,7 @@ export function Update({ service, spec }) {
     ? 'Update: new tasks beside the old ones'
     : isRebalancing(service)
       ? 'Rebalance'
-      : `${rollback ? 'Rollback' : 'Update'}: wave ${count(current)} of ${count(last)}`;
+      : `${rollback ? 'Rollback' : 'Update'}: batch ${count(current)} of ${count(last)}`;
   return html`
     <${Section} title=${title} tools=${html`<span class="muted">started <${Time} value=${status.startedAt} /></span>`}>
       <div class="card stack">

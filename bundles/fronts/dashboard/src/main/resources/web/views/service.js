@@ -60,7 +60,7 @@ function Tab({ tab, service, stored }) {
   if (tab === 'events') return html`<${EventTable} id=${service.id} />`;
   const fewTasks = active(service.tasks) <= FEW_TASKS;
   const tasks = html`
-    <${TaskTable} owner=${{ serviceId: service.id }} title=${service.mode === 'replicated' ? 'Slots' : 'Tasks'}
+    <${TaskTable} owner=${{ serviceId: service.id }} title=${service.mode === 'replicated' ? 'Replicas' : 'Tasks'}
       command=${service.mode === 'replicated' && !service.desired && `osmia service scale ${service.name}=1`} />`;
   return html`
     ${stored && html`<${Update} service=${service} spec=${stored.spec} />`}
@@ -86,14 +86,15 @@ function Details({ service, stored }) {
       Ready: task?.container?.labels['osmia.ready'] && html`<${ReadyTasks} service=${service} />`,
       Roles: Object.keys(service.roles).length > 0 && html`<${Roles} service=${service} />`,
       Nodes:
-        active(service.tasks) > 0 && html`<a href="${href('cluster')}?service=${service.id}">Mark in the cluster</a>`,
+        active(service.tasks) > 0 &&
+        html`<a href="${href('cluster')}?service=${service.id}">Show on the cluster page</a>`,
       Mode: service.mode.replace('-', ' '),
       Autoscaling: stored?.spec.annotations.labels['osmia.autoscale'] && html`<${Autoscaling} service=${service} />`,
       'Last run': stored?.jobStatus?.lastExecution && html`<${Time} value=${stored.jobStatus.lastExecution} />`,
       Image: service.image,
       Command: command && html`<code><${Text} value=${command} /></code>`,
       ...uses([service]),
-      'Last 5 minutes': service.routes.length > 0 && html`<${Traffic} service=${service} />`,
+      'Traffic, last 5 min': service.routes.length > 0 && html`<${Traffic} service=${service} />`,
       Reserved: amounts(task?.resources?.reservations),
       Limits: amounts(task?.resources?.limits),
       Constraints: tags(task?.placement?.constraints),

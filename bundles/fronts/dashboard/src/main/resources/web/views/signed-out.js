@@ -33,7 +33,7 @@ function SignIn({ name, host }) {
       if (answer.key) return location.reload();
       seconds += answer.slower;
     }
-    throw new Error('The code was not confirmed in time.');
+    throw new Error('The code expired before it was confirmed. Sign in again.');
   }
   return html`
     <div class="card stack" aria-live="polite">
@@ -42,7 +42,7 @@ function SignIn({ name, host }) {
       ${
         code
           ? html`
-            <p>Confirm the code <strong><${Text} value=${code.userCode} /></strong> at ${host}. This page then goes on by itself.</p>
+            <p>Confirm the code <strong><${Text} value=${code.userCode} /></strong> at ${host}. This page then continues automatically.</p>
             <a href=${code.page} target="_blank" rel="noreferrer">Open ${host}</a>`
           : html`<button class="primary" onClick=${() => signIn().catch((error) => setState({ error }))}>Sign in with ${host}</button>`
       }

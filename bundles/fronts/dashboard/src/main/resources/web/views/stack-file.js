@@ -216,6 +216,6 @@ async function decoded(file) {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(content).replace(/\r\n?/g, '\n');
   } catch {
-    throw new Error(`${file.name} is not text in UTF-8. Save it in that encoding.`);
+    throw new Error(`${file.name} is not a UTF-8 text file. Save it as UTF-8, and load it again.`);
   }
 }

@@ -65,7 +65,7 @@ export function Stacks() {
           ? html`<${Table} label="Stacks" columns=${COLUMNS} rows=${found} />`
           : html`
             <${Empty} title=${stacks.length ? 'No stack matches' : 'No stacks yet'}>
-              A stack is the services, networks, secrets and configs of a Compose file.
+              A stack consists of the services, networks, secrets and configs of one Compose file.
             <//>`
       }
       <${Commits} />

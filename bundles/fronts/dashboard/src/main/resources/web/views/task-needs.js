@@ -39,8 +39,8 @@ export function TaskNeeds({ task }) {
   }));
   const shown = [...(needs.length ? [null] : []), ...found.slice(0, MOST_NODES)];
   return html`
-    <${Section} title="Why it waits" tools=${rows.length > MOST_NODES && html`<${Search} label="Search the nodes" />`}>
-      ${data ? html`<${WrappingTable} label="Why it waits" columns=${columns} rows=${shown} />` : html`<${Pending} error=${error} />`}
+    <${Section} title="Why it is pending" tools=${rows.length > MOST_NODES && html`<${Search} label="Search the nodes" />`}>
+      ${data ? html`<${WrappingTable} label="Why it is pending" columns=${columns} rows=${shown} />` : html`<${Pending} error=${error} />`}
       ${found.length > MOST_NODES && html`<p class="muted">and ${counted(found.length - MOST_NODES, 'more node')}</p>`}
     <//>`;
 }
@@ -60,7 +60,7 @@ const REASON = {
   cell: ({ reasons }) =>
     reasons.length
       ? html`<span class="muted"><${Text} value=${reasons.join('; ')} limit=${1000} /></span>`
-      : 'no objection',
+      : 'the node is eligible',
 };
 
 /** @param {Wire.TaskSpec} spec @returns {Column[]} */

@@ -43,12 +43,12 @@ export function Terminal({ taskId, running }) {
     loaded ??= load();
     const ending = loaded.then(
       (Xterm) => attach(Xterm, element, { taskId, ...start }, setOutcome),
-      () => setOutcome({ tone: 'bad', text: 'The terminal could not be loaded. Load the page again.' }),
+      () => setOutcome({ tone: 'bad', text: 'The terminal could not be loaded. Reload the page.' }),
     );
     return () => ending.then((end) => end?.());
   }, [start]);
   if (!running && !start)
-    return html`<${Empty} title="The task does not run">A terminal needs a started container or process on a node that is up.<//>`;
+    return html`<${Empty} title="The task is not running">You can only open a terminal in a running task on a node that is up.<//>`;
 
   function submit(/** @type {Event} */ event) {
     event.preventDefault();
@@ -66,8 +66,8 @@ export function Terminal({ taskId, running }) {
       ${outcome && html`<${Notice} tone=${outcome.tone}><${Text} value=${outcome.text} limit=${1000} /><//>`}
       ${
         start
-          ? html`<div class="screen"><div ref=${screen} /></div><p class="muted">F6 moves the focus out of the terminal. Leaving the page ends the program.</p>`
-          : html`<${Empty} title="No program runs yet">Start runs the command with the files, the network and the user of the task. The audit record names it.<//>`
+          ? html`<div class="screen"><div ref=${screen} /></div><p class="muted">F6 moves the focus out of the terminal. Leaving the page kills the command.</p>`
+          : html`<${Empty} title="No command is running yet">Start runs the command inside the task, like docker exec. This is recorded in the audit log.<//>`
       }
     <//>`;
 }
@@ -111,7 +111,7 @@ function attach(Xterm, element, start, onOutcome) {
         } else if (error) {
           onOutcome({ tone: 'bad', text: error.message });
         } else {
-          onOutcome({ tone: 'idle', text: `The program has ended with exit code ${exitCode}.` });
+          onOutcome({ tone: 'idle', text: `The command finished with exit code ${exitCode}.` });
         }
       },
     });

@@ -93,7 +93,7 @@ const STEP_COLUMNS = [
       html`<time class="mono muted" datetime=${time} title=${new Date(time).toLocaleString()}>${clock(time)}</time>`,
   },
   {
-    name: 'Lasted',
+    name: 'Duration',
     width: '5.5rem',
     number: true,
     key: ({ lasted }) => lasted ?? 0,

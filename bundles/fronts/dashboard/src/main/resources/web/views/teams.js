@@ -17,7 +17,7 @@ export function Teams() {
       ${
         data.teams.length
           ? html`<div class="columns">${data.teams.map((status) => html`<${Team} key=${status.team.name} status=${status} />`)}</div>`
-          : html`<${Empty} title="No teams yet">A team owns stacks, within a quota. Its deployers do not see the other stacks.<//>`
+          : html`<${Empty} title="No teams yet">A team owns a set of stacks and has a resource quota. Its members cannot see other stacks.<//>`
       }
     <//>`;
 }
@@ -42,7 +42,7 @@ function Team({ status, own }) {
         Memory: quota('memoryBytes', bytes),
         Tasks: quota('tasks', count),
         'Highest priority': team.maxPriority > 0 && count(team.maxPriority),
-        Owns: tags(team.stacks),
+        'Stack names': tags(team.stacks),
         Stacks: listed(stacks.map((/** @type {string} */ stack) => link('stack', stack, stack))),
         Hosts: tags(team.hosts),
         Ports: tags(team.ports.map(rangeText)),

@@ -57,7 +57,7 @@ const VOLUMES = {
   title: 'Volumes',
   name: 'volume',
   purpose:
-    'A cluster volume follows its task from node to node. It needs a CSI driver. The page Backups lists the local volumes of tasks.',
+    'A cluster volume follows its task from node to node. It needs a CSI driver. Ordinary local volumes are listed on the Backups page.',
   create: 'osmia volume create --driver DRIVER data',
   list: async (filters) => (await call('Control/ListVolumes', { filters })).volumes,
   attach: (name) => `--mount-add type=cluster,source=${name},target=/data`,

@@ -34,14 +34,14 @@ class DashboardActionsIT extends OneManager {
         osmia("service update blog --env WORD=second");
 
         assertThat(browser.await("canarysecond").text()).doesNotContain("canaryfirst");
-        assertThat(browser.click("Overview").await(" canary\t", "Slots 2").text()).containsOnlyOnce(" canary\t");
+        assertThat(browser.click("Overview").await(" canary\t", "Replicas 2").text()).containsOnlyOnce(" canary\t");
         browser.click("History").await("by administrator@m1");
     }
 
     @Test
     void aProblemIsAcknowledged() {
         osmia("service create --name picky --constraint node.labels.disk==ssd osmia/host true");
-        browser.go("/problems?find=picky").await("Alerts").click("For a day").await("Acknowledged\n",
+        browser.go("/problems?find=picky").await("Alerts").click("Acknowledge for a day").await("Acknowledged\n",
                 "acknowledged by administrator");
         osmia("service rm picky");
     }
@@ -49,9 +49,9 @@ class DashboardActionsIT extends OneManager {
     @Test
     void anEndedProblemStaysOnThePage() {
         osmia("plugin set retire managers=3");
-        browser.go("/problems?find=retire").await("retire-incomplete, began");
+        browser.go("/problems?find=retire").await("retire-incomplete, started");
         osmia("plugin set retire managers=0");
-        browser.await("Ended\n", "retire-incomplete", "ended ");
+        browser.await("Resolved\n", "retire-incomplete", "resolved ");
     }
 
     @Test
@@ -92,7 +92,7 @@ class DashboardActionsIT extends OneManager {
                     .type("URL", "http://127.0.0.1:" + receiver.getAddress().getPort() + "/").confirm("Add an alert")
                     .await("webhook at 127.0.0.1")
                     .click("Test").await("Cancel").click("Test").await("has accepted").click("Close")
-                    .click("Remove").confirm("Remove").await("Nobody is told");
+                    .click("Remove").confirm("Remove").await("No alerts yet");
         } finally {
             receiver.stop(0);
         }

@@ -107,7 +107,7 @@ class DashboardFormsIT extends OneManager {
         browser.click("Show the plan").await("Deploying your file undoes", "Deploy anyway").click("Cancel");
         browser.click("Show the plan").await("Deploying your file undoes", "100002").picture("stack-conflict");
 
-        assertThat(browser.text()).doesNotContain("would converge");
+        assertThat(browser.text()).doesNotContain("can apply this change");
         browser.confirm("Deploy anyway").await("Last deployment");
         assertThat(osmia("stack export same")).contains("100001");
     }

@@ -93,7 +93,7 @@ class DashboardIT {
         page("/services/" + web, "web.1", "web.3", "Memory");
         page("/services/" + web + "/logs", "hello from");
         page("/services/" + web + "/history", "Revision 1");
-        page("/tasks/" + tasks(web).getFirst().getId(), "Lasted", "assigned", "running");
+        page("/tasks/" + tasks(web).getFirst().getId(), "Duration", "assigned", "running");
         page("/tasks/" + tasks(web).getFirst().getId() + "/logs", "hello from");
         page("/nodes", "m1", "leader");
         page("/nodes/" + manager.id().orElseThrow(), "m2", "web.");
@@ -122,7 +122,7 @@ class DashboardIT {
         page("/", "Needs attention", "1 task waits", "osmia task why picky.1");
         browser.click("Acknowledge").awaitGone("1 task waits").click("1 acknowledged problem")
                 .await("acknowledged by administrator").click("Undo").awaitGone("acknowledged by").go("/");
-        browser.click("Show the cause").await("Why it waits", "m1", "m2", "m3", "node.labels.disk");
+        browser.click("Show the cause").await("Why it is pending", "m1", "m2", "m3", "node.labels.disk");
         browser.picture("task-waits");
         osmia("service", "rm", "picky");
         browser.await("No such service").go("/").await("nothing needs attention");
@@ -148,7 +148,7 @@ class DashboardIT {
         awaitImage("osmia/host");
 
         osmia("service", "update", "web", "--update-canary", "1", "--image", "osmia/host:3");
-        browser.await("unpromoted", "new tasks beside the old ones").click("Promote").await("would converge");
+        browser.await("unpromoted", "new tasks beside the old ones").click("Promote").await("can apply this change");
         browser.confirm("Promote");
         awaitImage("osmia/host:3");
         osmia("service", "update", "web", "--label-rm", "osmia.update.canary", "--replicas", "3");
@@ -160,10 +160,10 @@ class DashboardIT {
         String m3 = cluster.node("m3").id().orElseThrow();
         osmia("service", "scale", "web=6");
         awaitRunning(6);
-        browser.go("/nodes/" + m3).click("Drain").await("would converge", "from m3");
+        browser.go("/nodes/" + m3).click("Drain").await("can apply this change", "from m3");
         browser.confirm("Drain").await("drained").await("m3 is empty",
                 () -> tasks(web).size() == 6 && tasks(web).stream().noneMatch(task -> task.getNodeId().equals(m3)));
-        browser.click("Activate").await("would converge");
+        browser.click("Activate").await("can apply this change");
         browser.confirm("Activate").awaitGone("drained");
         browser.go("/services/" + web).click("Rebalance").await("to m3");
         browser.confirm("Rebalance").await("m3 has its share",
@@ -192,7 +192,7 @@ class DashboardIT {
                 .type("Jar", Files.writeString(dir.resolve("text.jar"), "no jar").toString())
                 .await("0 of 3 nodes would accept the change.", "refused");
         assertThat(browser.hasButton("Roll out")).isFalse();
-        browser.type("Jar", jar.toString()).await("3 of 3 nodes would accept the change.", "would be handed over");
+        browser.type("Jar", jar.toString()).await("3 of 3 nodes would accept the change.", "would be taken over");
         assertThat(osmia("plugin", "ls", "--all")).doesNotContain("1.0.7");
         browser.click("Roll out").await("3 of 3 nodes changed.");
         browser.picture("rollout");
@@ -225,7 +225,7 @@ class DashboardIT {
         page("/services/" + id + "/logs", HTML + "\\u202e", "more characters"); // logs lose their colours
         page("/nodes/" + cluster.node("m1").id().orElseThrow(), shown);
         page("/?group=node.labels.note", "note = " + shown, "0 of 1 tasks run");
-        browser.click("Show the cause").await("Last output of").click("broken.1").await("Lasted", HTML);
+        browser.click("Show the cause").await("Last output of").click("broken.1").await("Duration", HTML);
         page("/events", HTML);
         assertThat(browser.text()).doesNotContain("\u001b", "\u202e");
         assertThat(browser.script("return 'hacked' in window").getAsBoolean()).isFalse();
@@ -239,7 +239,7 @@ class DashboardIT {
             browser.open(link).await("vera · viewer").go("/services/" + web).await("web.1", "Command");
             assertThat(List.of("Scale", "Restart", "Change image", "Roll back")).noneMatch(browser::hasButton);
             assertThat(browser.go("/plugins/process").await("Node by node").hasButton("Update")).isFalse();
-            assertThat(browser.go("/tasks/" + tasks(web).getFirst().getId()).await("Lasted").text())
+            assertThat(browser.go("/tasks/" + tasks(web).getFirst().getId()).await("Duration").text())
                     .doesNotContain("Terminal");
             assertThat(browser.script("""
                     return import('/api.js').then((api) => api.call('Control/RemoveService', { serviceId: arguments[0] }))

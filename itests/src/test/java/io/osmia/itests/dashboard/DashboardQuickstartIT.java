@@ -141,13 +141,13 @@ class DashboardQuickstartIT {
             secrets: [password]
         secrets:
           password: {environment: PASSWORD}
-        """).click("Show the plan").await("short of tasks", "get no secrets or configs as files", "{secret: NAME}")
+        """).click("Show the plan").await("could not be started", "get no secrets or configs as files", "{secret: NAME}")
                 .picture("deploy-secret-file");
-        assertThat(browser.text()).doesNotContain("would converge");
+        assertThat(browser.text()).doesNotContain("can apply this change");
 
         // No registry is asked for an image of localhost.
         browser.click("Cancel").planEdit("osmia/host", "localhost/web")
-                .await("1 task would wait", "does not run as root", "start the engine", "Deploy anyway")
+                .await("1 task would stay pending", "does not run as root", "start the engine", "Deploy anyway")
                 .picture("deploy-no-engine");
     }
 

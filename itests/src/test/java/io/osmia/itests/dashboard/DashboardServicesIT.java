@@ -25,7 +25,7 @@ class DashboardServicesIT extends OneManager {
         browser.type("Variable 1", "A=2").click("Remove variable 3").click("Add a variable").type("Variable 3", "D 4")
                 .type("CPU limit, in cores", "0.05").type("Published port", "18081").picture("edit")
                 .click("Show the plan").await("Write variable 3 as NAME=value").click("Back");
-        browser.type("Variable 3", "D=4").click("Show the plan").await("would converge", "D=4", "0.05 cores", "18081")
+        browser.type("Variable 3", "D=4").click("Show the plan").await("can apply this change", "D=4", "0.05 cores", "18081")
                 .picture("edit-plan");
         assertThat(browser.text()).doesNotContain("undoes");
         assertThat(spec(id)).isEqualTo(before);
@@ -66,7 +66,7 @@ class DashboardServicesIT extends OneManager {
 
         signIn();
         browser.click("Audit").await("Teams.SetTeam", "permission denied").picture("audit");
-        browser.click("dora").awaitGone("Teams.SetTeam").click("Leave out refusals").awaitGone("permission denied")
+        browser.click("dora").awaitGone("Teams.SetTeam").click("Hide denied requests").awaitGone("permission denied")
                 .await("Control.UpdateService", "shop_web");
         assertThat(browser.text()).doesNotContain("sesame");
         browser.type("Object", "none\n").await("No record matches");
@@ -80,7 +80,7 @@ class DashboardServicesIT extends OneManager {
                 "primary",
                 "osmia/host", "sleep", "100000");
         browser.go("/services/pg").awaitIn("Details", "Ready\\s+1 of 2 tasks", "primary: 1 task", "replica: 0 tasks")
-                .awaitIn("Slots 2", "pg.1 primary\\s+ready", "pg.2\\s+unready").picture("probes");
+                .awaitIn("Replicas 2", "pg.1 primary\\s+ready", "pg.2\\s+unready").picture("probes");
         file("synced", "");
         browser.awaitIn("Details", "Ready\\s+2 of 2 tasks");
         osmia("service rm pg");
@@ -91,10 +91,10 @@ class DashboardServicesIT extends OneManager {
         osmia("service create --name crash --restart-delay 1h osmia/host false");
         new Operator(node).awaits("service ps crash", "READY +READY");
 
-        browser.go("/services/crash").awaitIn("Slots 1", "crash.1\\s+waiting").picture("waiting-service");
-        browser.go("/tasks/" + osmia("service ps -q crash")).await("Lasted", "waiting").picture("waiting-task");
+        browser.go("/services/crash").awaitIn("Replicas 1", "crash.1\\s+waiting").picture("waiting-service");
+        browser.go("/tasks/" + osmia("service ps -q crash")).await("Duration", "waiting").picture("waiting-task");
         assertThat(browser.text()).doesNotContain("ready", "starting");
-        browser.click("Terminal").await("The task does not run");
+        browser.click("Terminal").await("The task is not running");
         browser.go("/").await("1 waiting").picture("waiting-cluster");
         osmia("service rm crash");
     }

@@ -132,7 +132,7 @@ class DashboardUsabilityIT {
     void aLongListHoldsOnlyTheRowsNearTheScreenAndIsSorted() {
         ServiceSpec.Builder spec = Services.spec("many", 600, "true");
         spec.getTaskBuilder().getPlacementBuilder().addConstraints("node.labels.missing==yes");
-        browser.go("/services/" + create(spec)).await("Slots 600", "many.1\t");
+        browser.go("/services/" + create(spec)).await("Replicas 600", "many.1\t");
         assertThat(rows()).isLessThan(100);
 
         browser.await("the last slot is shown", () -> {
@@ -164,7 +164,7 @@ class DashboardUsabilityIT {
 
         osmia("service", "update", id, "--env", "STEP=2", "--update-parallelism", "2", "--update-delay", "1h");
 
-        browser.await("Update: wave 2 of 2", "2 up to date", "1 to replace");
+        browser.await("Update: batch 2 of 2", "2 up to date", "1 to replace");
         browser.click("History").await("STEP=2").click("Roll back to 1").await("2 tasks replaced");
         browser.click("Roll back to 1").await("Revision 3");
         assertThat(spec(id).getTask().getContainer().getEnvList()).isEmpty();
@@ -173,10 +173,10 @@ class DashboardUsabilityIT {
     @Test
     void aChangeByOthersAfterThePlanLeadsToANewPlan() {
         String id = create(Services.spec("shared", 0, "sleep", "100000"));
-        browser.go("/services/" + id).await("shared").click("Scale").type("Replicas", "1").await("would converge");
+        browser.go("/services/" + id).await("shared").click("Scale").type("Replicas", "1").await("can apply this change");
         osmia("service", "update", id, "--constraint-add", "node.labels.missing==yes");
 
-        browser.click("Scale").await("shared was changed after the plan", "1 task would wait");
+        browser.click("Scale").await("shared was changed after the plan", "1 task would stay pending");
 
         assertThat(spec(id).getReplicated().getReplicas()).isZero();
         browser.click("Scale anyway").awaitGone("Cancel");
@@ -190,11 +190,11 @@ class DashboardUsabilityIT {
         spec.getTaskBuilder().getContainerBuilder().setImage("registry.invalid/app:1").getPullOptionsBuilder()
                 .setRegistryAuth("eyJ1c2VybmFtZSI6ImEiLCJwYXNzd29yZCI6ImIifQ==");
         String id = create(spec);
-        browser.go("/services/" + id).await("registry.invalid").click("Restart").await("would converge")
+        browser.go("/services/" + id).await("registry.invalid").click("Restart").await("can apply this change")
                 .click("Restart").awaitGone("Cancel");
         assertThat(spec(id).getTask().getContainer().hasPullOptions()).isTrue();
 
-        browser.click("Change image").type("Image", "localhost/app:2").click("Show the plan").await("would converge");
+        browser.click("Change image").type("Image", "localhost/app:2").click("Show the plan").await("can apply this change");
         browser.click("Change image").awaitGone("Cancel");
 
         assertThat(spec(id).getTask().getContainer().getImage()).isEqualTo("localhost/app:2");

@@ -115,11 +115,13 @@ final class Bridge {
         ApiMethod method = ApiMethod.named(name);
         if (method == null && !name.equals(StackCall.METHOD) && !name.equals(StackCall.RESULT_METHOD)) {
             socket.send(
-                    BridgedCall.endFrame(id, Status.UNIMPLEMENTED.withDescription("the dashboard cannot call " + name)));
+                    BridgedCall.endFrame(id,
+                            Status.UNIMPLEMENTED.withDescription("the dashboard cannot call " + name)));
         } else if (calls.size() >= MOST_CALLS) {
             socket.send(BridgedCall.endFrame(
                     id,
-                    Status.RESOURCE_EXHAUSTED.withDescription("this page has reached its limit of " + MOST_CALLS + " calls in progress; reload it")));
+                    Status.RESOURCE_EXHAUSTED.withDescription(
+                            "this page has reached its limit of " + MOST_CALLS + " calls in progress; reload it")));
         } else if (method == null) {
             calls.put(id, new StackCall(id, name, channels, socket, session, results, () -> calls.remove(id)));
         } else {

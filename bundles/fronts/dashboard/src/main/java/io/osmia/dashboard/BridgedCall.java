@@ -66,7 +66,8 @@ final class BridgedCall extends ClientCall.Listener<ByteString> implements PageC
         try {
             Message request = method.request(json);
             if (sent && !awaitReady()) {
-                cancel(Status.RESOURCE_EXHAUSTED.withDescription("the manager is not reading the input of this call; try again"));
+                cancel(Status.RESOURCE_EXHAUSTED
+                        .withDescription("the manager is not reading the input of this call; try again"));
             } else if (!inputClosed) {
                 requestMemory.add(sent ? 0 : HeapSize.of(request)); // a handler keeps the first request
                 sent = true;

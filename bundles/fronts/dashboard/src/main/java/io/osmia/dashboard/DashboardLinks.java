@@ -45,7 +45,8 @@ public final class DashboardLinks implements BindableService {
     private void createLink(@Nullable ApiUser user, StreamObserver<CreateDashboardLinkResponse> answer) {
         if (user == null || !WAYS.contains(user.way()) || Caller.current().forwarded()) {
             throw Status.PERMISSION_DENIED
-                    .withDescription("sign-in links are only issued over the control socket or with a client certificate; run 'osmia dashboard' with one of them")
+                    .withDescription(
+                            "sign-in links are only issued over the control socket or with a client certificate; run 'osmia dashboard' with one of them")
                     .asRuntimeException();
         }
         try {

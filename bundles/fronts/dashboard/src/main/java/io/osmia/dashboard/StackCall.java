@@ -81,7 +81,8 @@ final class StackCall implements PageCall {
             if (session.role() == ClientRole.VIEWER && !isExport(request)) {
                 return Status.PERMISSION_DENIED.withDescription("a viewer cannot change a stack");
             }
-            String answer = MessageJson.print(respond(request.build(), memory), size -> memory.add(memory.missing(size)));
+            String answer =
+                    MessageJson.print(respond(request.build(), memory), size -> memory.add(memory.missing(size)));
             socket.send("{\"id\":" + id + ",\"message\":", answer, "}");
             return Status.OK;
         } catch (InvalidProtocolBufferException e) {

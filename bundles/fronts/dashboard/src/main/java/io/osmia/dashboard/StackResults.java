@@ -64,7 +64,8 @@ final class StackResults {
                     .computeIfAbsent(key(session, fingerprint), _ -> CompletableFuture.completedFuture(NOT_RECEIVED))
                     .copy().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
-            throw Status.UNAVAILABLE.withDescription("the change is still in progress").withCause(e).asRuntimeException();
+            throw Status.UNAVAILABLE.withDescription("the change is still in progress").withCause(e)
+                    .asRuntimeException();
         }
     }
 

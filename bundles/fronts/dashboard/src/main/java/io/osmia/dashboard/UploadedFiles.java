@@ -40,7 +40,8 @@ final class UploadedFiles implements FileSource {
         }
         Path first = opened.computeIfAbsent(name(file), _ -> file);
         if (!first.equals(file)) {
-            throw new IOException("uploaded files are matched by file name, and " + first + " has the same name; rename one of them");
+            throw new IOException(
+                    "uploaded files are matched by file name, and " + first + " has the same name; rename one of them");
         }
         expanded(content::size);
         return content.newInput();

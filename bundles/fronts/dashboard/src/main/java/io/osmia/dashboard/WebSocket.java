@@ -94,7 +94,8 @@ final class WebSocket implements AutoCloseable {
         try {
             return nextText();
         } catch (MemoryRefusal refusal) {
-            close(refusal.isTemporary() ? TRY_AGAIN_LATER : TOO_BIG, "the manager does not have enough memory for this message");
+            close(refusal.isTemporary() ? TRY_AGAIN_LATER : TOO_BIG,
+                    "the manager does not have enough memory for this message");
             return Optional.empty();
         }
     }

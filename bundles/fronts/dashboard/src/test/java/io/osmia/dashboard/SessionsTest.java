@@ -45,7 +45,8 @@ class SessionsTest {
 
     @Test
     void signingOutEndsAllSessionsOfOneBrowser() {
-        List<Session> all = Stream.of("mine", "mine", "other", "").map(browser -> sessions.open(ApiUser.LOCAL, browser)).toList();
+        List<Session> all =
+                Stream.of("mine", "mine", "other", "").map(browser -> sessions.open(ApiUser.LOCAL, browser)).toList();
         sessions.signOut("mine");
         sessions.signOut("");
         assertThat(all).map(sessions::isOpen).containsExactly(false, false, true, true);
