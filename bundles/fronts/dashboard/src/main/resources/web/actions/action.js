@@ -155,7 +155,7 @@ function usePlan(asked, prepare, delay) {
         .then(prepare)
         .then(async (change) => ({
           change,
-          plan: change.plan ?? (await call('Plans/GetPlan', { changes: [change.planned] })),
+          plan: change.plan ?? (await call('Plans/GetPlan', { changes: [change.planned], showValues: true })),
         }))
         .catch((error) => ({ error }));
       if (wanted) setAnswer({ asked, result });

@@ -76,10 +76,15 @@ public final class StackOperation {
     }
 
     public GetPlanResponse plan(StackChanges changes) {
+        return plan(changes, false);
+    }
+
+    /** @param showValues whether the plan has the values of environment variables and command lines */
+    public GetPlanResponse plan(StackChanges changes, boolean showValues) {
         if (changes.changes().isEmpty()) {
             return GetPlanResponse.newBuilder().setOutcome(GetPlanResponse.Outcome.NO_CHANGE).build();
         }
-        GetPlanRequest request = GetPlanRequest.newBuilder()
+        GetPlanRequest request = GetPlanRequest.newBuilder().setShowValues(showValues)
                 .addAllChanges(changes.changes().stream().map(StackChange::planned).toList()).build();
         // The warnings have the findings already, with their lines.
         return PlansGrpc.newBlockingStub(client.channel()).withDeadlineAfter(OsmiaClient.CALL_TIMEOUT).getPlan(request)

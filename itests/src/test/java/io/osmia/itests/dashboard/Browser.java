@@ -221,5 +221,4 @@ public final class Browser implements AutoCloseable {
         driver.close();
     }
 
-
 }

@@ -148,8 +148,10 @@ class DashboardBadDayIT {
 
     @Test
     void aTaskWithoutRoom() throws IOException {
-        browser.click("search").awaitIn("Why it is pending", "search.1 needs\\s+0.5 cores\\s+4 TiB\\s+node.labels.disk==ssd",
-                "(?s)beta.*GiB\\s+unreserved\\s+disk=ssd.*alpha.*GiB\\s+unreserved\\s+no labels").picture("room-1");
+        browser.click("search")
+                .awaitIn("Why it is pending", "search.1 needs\\s+0.5 cores\\s+4 TiB\\s+node.labels.disk==ssd",
+                        "(?s)beta.*GiB\\s+unreserved\\s+disk=ssd.*alpha.*GiB\\s+unreserved\\s+no labels")
+                .picture("room-1");
         browser.click("beta").await("Memory reserved", "GiB unreserved").picture("room-2");
     }
 
@@ -164,7 +166,8 @@ class DashboardBadDayIT {
     @Test
     void anEditWarnsOfTheNextCommit() throws IOException {
         browser.go("/services/blog_web").click("Edit").type("Variable 1", "THEME=dark").click("Show the plan")
-                .await("from the branch main of https://127.0.0.1", "The next commit", "THEME=dark").picture("edit-git");
+                .await("from the branch main of https://127.0.0.1", "The next commit", "THEME=dark")
+                .picture("edit-git");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Proxy;
 import java.io.IOException;
@@ -35,7 +34,8 @@ class DashboardConnectionIT extends OneManager {
         try (Proxy proxy = openThroughProxy()) {
             String key = key();
             set(proxy, Proxy.Fate.CLOSE);
-            browser.await("Reconnecting").click("Sign out").await("The manager cannot be reached").picture("sign-out-offline");
+            browser.await("Reconnecting").click("Sign out").await("The manager cannot be reached")
+                    .picture("sign-out-offline");
             assertThat(browser.script("return JSON.stringify(localStorage)").getAsString()).doesNotContain(key);
 
             set(proxy, Proxy.Fate.PASS);

@@ -1,7 +1,6 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.ListTeamsRequest;
@@ -37,7 +36,8 @@ class DashboardFormsIT extends OneManager {
                 .getTeams(0).getTeam();
         assertThat(team).isEqualTo(Team.newBuilder().setName("shop").addStacks("shop").addHosts("shop.example.org")
                 .setMaxPriority(5)
-                .setQuota(TeamResources.newBuilder().setNanoCpus(3_000_000_000L).setMemoryBytes(100_000_001).setTasks(9))
+                .setQuota(
+                        TeamResources.newBuilder().setNanoCpus(3_000_000_000L).setMemoryBytes(100_000_001).setTasks(9))
                 .build());
         osmia("team rm shop");
     }
@@ -58,7 +58,8 @@ class DashboardFormsIT extends OneManager {
                 .click("Add a variable").paste("Variable 6", "KEY=first\nsecond")
                 .click("Add a variable").type("Variable 7", "F=7" + SHIFT_ENTER + "G=8").picture("variables");
 
-        browser.click("Show the plan").await("KEY=first\\nsecond", "F=7\\nG=8").picture("variables-plan").confirm("Update");
+        browser.click("Show the plan").await("KEY=first\\nsecond", "F=7\\nG=8").picture("variables-plan")
+                .confirm("Update");
 
         assertThat(service(id).getSpec().getTask().getContainer().getEnvList())
                 .containsExactly("A=2", "B=3", "C=4", "D=5", "E=6", "KEY=first\nsecond", "F=7\nG=8");
@@ -78,7 +79,8 @@ class DashboardFormsIT extends OneManager {
 
         browser.click("Secrets").await("Create secret").go("/deploy").await("key.txt").picture("draft");
 
-        assertThat(List.of("Name", "Compose file", "Variables")).map(browser::value).containsExactly("draft", IDLE, "A=1");
+        assertThat(List.of("Name", "Compose file", "Variables")).map(browser::value).containsExactly("draft", IDLE,
+                "A=1");
         assertThat(browser.script("return document.querySelectorAll(':checked').length").getAsInt()).isOne();
         browser.click("Discard my changes").awaitGone("key.txt");
         assertThat(browser.value("Name")).isEmpty();
@@ -153,10 +155,12 @@ class DashboardFormsIT extends OneManager {
         browser.go("/networks").click("Create network").type("Name", "two words").click("Create network")
                 .await("This name is not allowed");
         String id = osmia("service create --name stale --replicas 0 osmia/host true");
-        assertThat(browser.api("""
+        assertThat(browser
+                .api("""
                 api.call('Control/GetService', {serviceId: '%s'}).then(({service}) =>
                   api.call('Control/UpdateService', {serviceId: service.id, serviceVersion: {index: 1}, spec: service.spec}))"""
-                .formatted(id))).contains("Someone else changed this object").doesNotContain("sequence");
+                        .formatted(id)))
+                .contains("Someone else changed this object").doesNotContain("sequence");
     }
 
     private void deploy(String stack, String content) throws IOException {

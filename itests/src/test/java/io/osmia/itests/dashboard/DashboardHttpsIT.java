@@ -1,7 +1,6 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
 import io.osmia.itests.harness.Node;
@@ -20,10 +19,12 @@ class DashboardHttpsIT {
     @Test
     void httpsIsEnabledOnADashboardWithTls(@TempDir(factory = OnDisk.class) Path dir) throws IOException {
         try (Cluster cluster = Cluster.in(dir); Browser browser = new Browser(dir.resolve("browser"))) {
-            Node node = cluster.found("m1", "--listen-dashboard", "127.0.0.1:" + Ports.free(), "--dashboard-names", "localhost");
+            Node node = cluster.found("m1", "--listen-dashboard", "127.0.0.1:" + Ports.free(), "--dashboard-names",
+                    "localhost");
             // Without an active node, the route sets up no gateway in the network of this machine.
             Links.run(node, "node", "update", "m1", "--availability", "drain");
-            Links.run(node, "service", "create", "--name", "web", "--replicas", "0", "--route", "shop.localhost:80", "localhost/web");
+            Links.run(node, "service", "create", "--name", "web", "--replicas", "0", "--route", "shop.localhost:80",
+                    "localhost/web");
             String link = Links.of(node);
             assertThat(link).startsWith("https://localhost:");
             // DashboardAccessIT checks the certificate against the cluster's root.
@@ -33,7 +34,8 @@ class DashboardHttpsIT {
                     .click("I run my own proxy").confirm("Enable HTTPS");
 
             browser.await("shop.localhost", "expires in").picture("routes");
-            assertThat(browser.script("return document.querySelector('tbody a').href").getAsString()).isEqualTo("https://shop.localhost/");
+            assertThat(browser.script("return document.querySelector('tbody a').href").getAsString())
+                    .isEqualTo("https://shop.localhost/");
             browser.click("Sign out").await("You have signed out");
             assertThat(browser.errors()).isEmpty();
         }

@@ -88,7 +88,8 @@ class DashboardManagementIT {
                 .filter(service -> UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.PROMOTABLE).count() == 2);
 
         browser.click("Promote").await("Promotes revision 2 of pair_a", "Promotes revision 2 of pair_b", "100002")
-                .picture("stack-promote").confirm("Promote").await("all tasks are new", () -> runningWith("100002") == 4);
+                .picture("stack-promote").confirm("Promote")
+                .await("all tasks are new", () -> runningWith("100002") == 4);
 
         assertThat(browser.click("History").await("Revision 2").text()).doesNotContain("Revision 3");
         browser.click("Roll back to 1").confirm("Roll back to 1").await("all tasks are old",
@@ -119,7 +120,8 @@ class DashboardManagementIT {
                 "services:\n  db: {image: localhost/db:1, volumes: ['%s:/data'], deploy: {replicas: 0}}\nvolumes: {%1$s: {}}\n";
         deploy("notes", file.formatted("one"));
         browser.go("/deploy").type("Name", "notes").type("Compose file", file.formatted("two")).click("Show the plan")
-                .await("would start on notes_two").picture("stack-other-data").click("Allow services to switch to other volumes")
+                .await("would start on notes_two").picture("stack-other-data")
+                .click("Allow services to switch to other volumes")
                 .click("Show the plan").confirm("Deploy").await("Last deployment");
         assertThat(osmia("stack export notes")).contains("two");
     }

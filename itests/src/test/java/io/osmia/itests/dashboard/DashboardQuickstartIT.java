@@ -141,7 +141,8 @@ class DashboardQuickstartIT {
             secrets: [password]
         secrets:
           password: {environment: PASSWORD}
-        """).click("Show the plan").await("could not be started", "get no secrets or configs as files", "{secret: NAME}")
+        """).click("Show the plan")
+                .await("could not be started", "get no secrets or configs as files", "{secret: NAME}")
                 .picture("deploy-secret-file");
         assertThat(browser.text()).doesNotContain("can apply this change");
 

@@ -1,7 +1,6 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +21,8 @@ class DashboardRecordsIT extends OneManager {
     @Test
     void theAuditNamesTheAdministrator() throws IOException {
         osmia("config create by-command " + file("content", "x"));
-        browser.go("/configs").click("Create config").type("Name", "by-page").type("Content", "x").confirm("Create config");
+        browser.go("/configs").click("Create config").type("Name", "by-page").type("Content", "x")
+                .confirm("Create config");
 
         browser.click("Audit").type("Caller", "nobody\n").await("No record matches").type("Caller", "administrator\n")
                 .await("by-command", "administrator via socket", "by-page", "administrator via dashboard")
@@ -56,7 +56,8 @@ class DashboardRecordsIT extends OneManager {
     void aClusterWithoutAnActiveNodeHasNoPercentages() throws IOException {
         osmia("node update m1 --availability drain");
         try {
-            assertThat(browser.await("no node is available").picture("no-active-node").text()).doesNotContain("of 0 cores");
+            assertThat(browser.await("no node is available").picture("no-active-node").text())
+                    .doesNotContain("of 0 cores");
         } finally {
             osmia("node update m1 --availability active");
         }

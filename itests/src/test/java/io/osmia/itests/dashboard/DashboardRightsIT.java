@@ -35,7 +35,8 @@ class DashboardRightsIT extends OneManager {
     @Test
     void aViewerHasNoActions() throws IOException {
         browser.open(Links.of(node, dir, "vera", "viewer")).await("vera · viewer");
-        Map.of("/teams", "Stack names", "/problems", "No alerts yet", "/backups", "Last backup", "/routes", "No routes yet")
+        Map.of("/teams", "Stack names", "/problems", "No alerts yet", "/backups", "Last backup", "/routes",
+                "No routes yet")
                 .forEach((route, text) -> assertThat(
                         browser.go(route).await(text)
                                 .script("return document.querySelectorAll('main button:not(th *)').length").getAsInt())

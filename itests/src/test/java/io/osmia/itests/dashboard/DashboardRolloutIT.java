@@ -1,7 +1,6 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.itests.LongTest;
 import io.osmia.itests.cluster.LabelPolicy;
 import io.osmia.itests.harness.Cluster;
@@ -25,13 +24,17 @@ class DashboardRolloutIT {
             cluster.awaitAllReady();
 
             browser.open(Links.of(manager)).click("Plugins").await("3 active").click("Install")
-                    .type("Jar", LabelPolicy.jar(Files.createDirectory(dir.resolve("first")), "acme", "1.0.0").toString())
-                    .await("3 of 3 nodes would accept the change.").click("Roll out").await("3 of 3 nodes changed.").click("Close")
-                    .click("acme").awaitIn("Node by node", "m1\\s+1.0.0\\s+active", "w1\\s+1.0.0\\s+active", "w2\\s+1.0.0\\s+active");
+                    .type("Jar",
+                            LabelPolicy.jar(Files.createDirectory(dir.resolve("first")), "acme", "1.0.0").toString())
+                    .await("3 of 3 nodes would accept the change.").click("Roll out").await("3 of 3 nodes changed.")
+                    .click("Close")
+                    .click("acme")
+                    .awaitIn("Node by node", "m1\\s+1.0.0\\s+active", "w1\\s+1.0.0\\s+active", "w2\\s+1.0.0\\s+active");
 
             absent.terminate();
             browser.awaitIn("Node by node", "w2\\s+unknown").click("Update")
-                    .type("Jar", LabelPolicy.jar(Files.createDirectory(dir.resolve("second")), "acme", "1.1.0").toString())
+                    .type("Jar",
+                            LabelPolicy.jar(Files.createDirectory(dir.resolve("second")), "acme", "1.1.0").toString())
                     .await("No answer from 1 node", "2 of 2 nodes would accept the change.").click("Roll out")
                     .await("2 of 2 nodes changed.").picture("rollout-node-down").click("Close");
 

@@ -25,7 +25,8 @@ class DashboardServicesIT extends OneManager {
         browser.type("Variable 1", "A=2").click("Remove variable 3").click("Add a variable").type("Variable 3", "D 4")
                 .type("CPU limit, in cores", "0.05").type("Published port", "18081").picture("edit")
                 .click("Show the plan").await("Write variable 3 as NAME=value").click("Back");
-        browser.type("Variable 3", "D=4").click("Show the plan").await("can apply this change", "D=4", "0.05 cores", "18081")
+        browser.type("Variable 3", "D=4").click("Show the plan")
+                .await("can apply this change", "D=4", "0.05 cores", "18081")
                 .picture("edit-plan");
         assertThat(browser.text()).doesNotContain("undoes");
         assertThat(spec(id)).isEqualTo(before);

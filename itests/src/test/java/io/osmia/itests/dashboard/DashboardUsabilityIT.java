@@ -173,7 +173,8 @@ class DashboardUsabilityIT {
     @Test
     void aChangeByOthersAfterThePlanLeadsToANewPlan() {
         String id = create(Services.spec("shared", 0, "sleep", "100000"));
-        browser.go("/services/" + id).await("shared").click("Scale").type("Replicas", "1").await("can apply this change");
+        browser.go("/services/" + id).await("shared").click("Scale").type("Replicas", "1")
+                .await("can apply this change");
         osmia("service", "update", id, "--constraint-add", "node.labels.missing==yes");
 
         browser.click("Scale").await("shared was changed after the plan", "1 task would stay pending");
@@ -194,7 +195,8 @@ class DashboardUsabilityIT {
                 .click("Restart").awaitGone("Cancel");
         assertThat(spec(id).getTask().getContainer().hasPullOptions()).isTrue();
 
-        browser.click("Change image").type("Image", "localhost/app:2").click("Show the plan").await("can apply this change");
+        browser.click("Change image").type("Image", "localhost/app:2").click("Show the plan")
+                .await("can apply this change");
         browser.click("Change image").awaitGone("Cancel");
 
         assertThat(spec(id).getTask().getContainer().getImage()).isEqualTo("localhost/app:2");

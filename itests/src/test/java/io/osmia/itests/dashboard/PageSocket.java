@@ -45,9 +45,11 @@ public final class PageSocket implements WebSocket.Listener, AutoCloseable {
 
         private static HttpResponse<String> post(HttpClient http, String link)
                 throws IOException, InterruptedException {
-            return http.send(HttpRequest.newBuilder(URI.create(link).resolve("/api/login")).header("Osmia-Browser", BROWSER)
-                    .POST(HttpRequest.BodyPublishers.ofString(link.substring(link.indexOf('=') + 1)))
-                    .build(), HttpResponse.BodyHandlers.ofString());
+            return http.send(
+                    HttpRequest.newBuilder(URI.create(link).resolve("/api/login")).header("Osmia-Browser", BROWSER)
+                            .POST(HttpRequest.BodyPublishers.ofString(link.substring(link.indexOf('=') + 1)))
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
         }
     }
 

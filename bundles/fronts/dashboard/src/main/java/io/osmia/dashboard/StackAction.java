@@ -128,7 +128,7 @@ final class StackAction {
                             .setKind(change.kind()).setName(change.name()));
             return plan.build();
         }
-        GetPlanResponse.Builder plan = operation.plan(changes).toBuilder();
+        GetPlanResponse.Builder plan = operation.plan(changes, true).toBuilder();
         if (!operation.warnings().isEmpty() && plan.getOutcome() == GetPlanResponse.Outcome.CHANGE) {
             plan.clearOutcome(); // the leader plans as if every task could start, which a warning may deny
         }
