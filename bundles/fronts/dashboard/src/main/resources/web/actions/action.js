@@ -128,7 +128,7 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
           ${change?.notes?.map((text) => html`<p><${Text} value=${text} limit=${1000} /></p>`)}
           ${change?.details}
           ${planning && html`<p class="muted">Computing the plan…</p>`}
-          ${plan && html`<${Plan} plan=${plan} risky=${risky} />`}
+          ${plan && !(applying && offline) && html`<${Plan} plan=${plan} risky=${risky} />`}
         </div>
         <footer>
           ${children && asked && html`<button type="button" class="back" disabled=${applying} onClick=${back}>Back</button>`}

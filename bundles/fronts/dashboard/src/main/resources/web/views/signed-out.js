@@ -14,7 +14,7 @@ export function SignedOut({ reason }) {
     <main class="signed-out">
       <${Brand} />
       ${issuer && html`<${SignIn} name=${name} host=${new URL(issuer).host} />`}
-      <${Empty} title=${issuer ? 'Or get a link' : 'This page needs a new link'} command="osmia dashboard"><${Text} value=${reason} /><//>
+      <${Empty} title=${issuer ? 'Or get a link' : 'Sign in with a new link'} command="osmia dashboard"><${Text} value=${reason} /><//>
     </main>`;
 }
 

@@ -21,7 +21,7 @@ import { useExample } from './stack-example.js';
 
 const PRUNE = 'Remove services not in the file';
 const OTHER_DATA = 'Allow services to switch to other volumes';
-const COMPOSE = 'Compose mode: read the file as Docker Compose does';
+const COMPOSE = 'Compose mode, as in docker compose up';
 const SHOWN_CHARACTERS = 500_000;
 
 const MERGED = 'Someone else changed the stack while you were editing it. Your file now includes those changes.';

@@ -1,7 +1,6 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.osmia.itests.LongTest;
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.ListTeamsRequest;
 import io.osmia.wire.osmia.Team;
@@ -15,7 +14,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A form changes only what its user changed, keeps what was typed, and shows every error. */
-@LongTest
 class DashboardFormsIT extends OneManager {
 
     private static final String SHIFT_ENTER = "\uE008\uE007\uE000";

@@ -33,6 +33,9 @@ class DashboardHttpsIT {
             browser.open(link).click("Routes").await("shop.localhost").picture("routes-disabled").click("Enable HTTPS")
                     .click("I run my own proxy").confirm("Enable HTTPS");
 
+            browser.await("names=shop.localhost");
+            Links.run(node, "secret", "create", "--driver", "acme", "--opt", "names=shop.localhost", "certificate");
+
             browser.await("shop.localhost", "expires in").picture("routes");
             assertThat(browser.script("return document.querySelector('tbody a').href").getAsString())
                     .isEqualTo("https://shop.localhost/");

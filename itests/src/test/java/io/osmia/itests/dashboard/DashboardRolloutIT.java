@@ -38,7 +38,7 @@ class DashboardRolloutIT {
                     .await("No answer from 1 node", "2 of 2 nodes would accept the change.").click("Roll out")
                     .await("2 of 2 nodes changed.").picture("rollout-node-down").click("Close");
 
-            absent.start();
+            absent.start(cluster::awaitReady);
             browser.awaitIn("Node by node", "m1\\s+1.1.0\\s+active", "w1\\s+1.1.0\\s+active", "w2\\s+1.1.0\\s+active");
             assertThat(browser.errors()).isEmpty();
         }

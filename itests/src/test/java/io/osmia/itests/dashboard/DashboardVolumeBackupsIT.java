@@ -35,7 +35,7 @@ class DashboardVolumeBackupsIT {
                     "echo first row >/data/table; exec sleep 1000");
 
             browser.open(Links.of(node)).click("Backups").awaitIn("Local volumes", "db\\.1\\s+none yet\\s+data\\s+m1")
-                    .click("Back up").await("Cancel").click("Back up").await("--backup-restic")
+                    .click("Back up").confirm("Back up").await("--backup-restic")
                     .picture("volume-backup-refused");
 
             Path repository = Files.createDirectory(dir.resolve("repository"));
@@ -43,7 +43,7 @@ class DashboardVolumeBackupsIT {
                     "RESTIC_REPOSITORY=" + repository + "\nRESTIC_PASSWORD=x\n");
             Links.run(node, "secret", "create", "backups", settings.toString());
             Links.run(node, "cluster", "update", "--autolock", "--backup-restic", "backups");
-            browser.confirm("Back up").awaitIn("Local volumes", "db\\.1\\s+(now|\\d+ s ago)\\s+\\d+ B")
+            browser.click("Back up").confirm("Back up").awaitGone("--backup-restic").awaitIn("Local volumes", "db\\.1\\s+(now|\\d+ s ago)\\s+\\d+ B")
                     .picture("volume-backup");
 
             Path restored = dir.resolve("restored");
