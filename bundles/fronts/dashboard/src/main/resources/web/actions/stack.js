@@ -35,7 +35,8 @@ const resultOf = (fingerprint) =>
 async function promotion(stack, services) {
   const change = await preparation({ stack, action: 'PROMOTE' })();
   // Read after the plan, so that it cannot promote a newer version than the one shown.
-  const planned = services.filter((service) => change.plan?.changes.some(({ name }) => name === service.name));
+  const names = new Set(change.plan?.services.map(({ name }) => name));
+  const planned = services.filter((service) => awaitsPromotion(service) || names.has(service.name));
   return { ...change, details: await Promise.all(planned.map(({ id }) => describePromotion(id))) };
 }
 

@@ -127,7 +127,7 @@ class DashboardBadDayIT {
 
     @Test
     void aWrongPassword() throws IOException {
-        findTheWrongPassword();
+        findTheWrongPassword("DB_PASSWORD=.*db_password", "DB_PASSWORD=.*staging_password");
         browser.picture("password-1").click("shop_api.1")
                 .awaitIn("Why it failed", "password authentication failed", "exit code 1").picture("password-2");
     }
@@ -135,14 +135,14 @@ class DashboardBadDayIT {
     @Test
     void aViewerFindsItToo() throws IOException {
         browser.open(Links.of(osmia.manager(), dir, "vera", "viewer")).await("vera · viewer");
-        findTheWrongPassword();
+        // A viewer sees no values of variables.
+        findTheWrongPassword("secretName\\s+db_password\\s+staging_password");
         assertThat(browser.hasButton("Edit")).isFalse();
     }
 
-    private void findTheWrongPassword() {
+    private void findTheWrongPassword(String... difference) {
         browser.click("shop_api").awaitIn("Why it fails", "password authentication failed", "exit code 1",
-                "\\d+ restarts", "revision 2", "by administrator.*, in a deployment", "DB_PASSWORD=.*db_password",
-                "DB_PASSWORD=.*staging_password");
+                "\\d+ restarts", "revision 2", "by administrator.*, in a deployment").awaitIn("Why it fails", difference);
         assertThat(browser.text()).doesNotContain("sesame", "barley");
     }
 

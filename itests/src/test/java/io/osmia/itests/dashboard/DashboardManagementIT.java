@@ -99,19 +99,21 @@ class DashboardManagementIT {
     @Test
     void thePageFollowsAnAtomicDeploymentToItsRollback() throws IOException {
         Path crash = dir.resolve("crash");
+        // The first deployment of a stack is never rolled back.
+        osmia("stack deploy -c " + write("stack.yml", IDLE) + " brief");
         browser.go("/deploy").type("Name", "brief").type("Compose file", """
                 services:
                   web:
                     image: osmia/host
                     command: [sh, -c, "until test -e %s; do sleep 0.1; done; exit 7"]
                     environment: {MODE: "${UNSET}"}
-                    deploy: {labels: {osmia.update.observe: 1h}}
+                    deploy: {replicas: 1, labels: {osmia.update.observe: 1h}}
                 """.formatted(crash)).click("Show the plan")
                 .confirm("Deploy");
         browser.await("Last deployment", "observing", "dashboard").click("1 warning").await("UNSET")
-                .picture("stack-deployment").click("History").await("brief_web created");
+                .picture("stack-deployment").click("History").await("brief_web updated");
         Files.createFile(crash);
-        browser.await("No such stack", "rolled back", "service brief_web").picture("stack-taken-back");
+        browser.await("automatic rollback", "rolled back", "service brief_web").picture("stack-taken-back");
     }
 
     @Test
@@ -257,12 +259,12 @@ class DashboardManagementIT {
                 }
                 assertThat(page.call("Control/ListClusters", "{}").toString()).doesNotContain("SWMTKN");
                 assertThat(page.call("Page/Stack", "{\"stack\":\"rival\"}").toString())
-                        .contains(holder.equals("ci") ? "not found" : "100004");
+                        .contains(holder.equals("ci") ? "not found" : "(hidden)").doesNotContain("100004");
             }
         }
 
         browser.open(link("vera")).await("viewer");
-        Map.of("/stacks", "Routes and ports", "/stacks/rival/file", "100004", "/stacks/rival/history", "Revision 1",
+        Map.of("/stacks", "Routes and ports", "/stacks/rival/file", "(hidden)", "/stacks/rival/history", "Revision 1",
                 "/deploy", "cannot deploy",
                 "/services/" + job + "/spec", "All fields", "/secrets", "rival_key", "/nodes", "leader")
                 .forEach((route,

@@ -43,7 +43,8 @@ class DashboardVolumeBackupsIT {
                     "RESTIC_REPOSITORY=" + repository + "\nRESTIC_PASSWORD=x\n");
             Links.run(node, "secret", "create", "backups", settings.toString());
             Links.run(node, "cluster", "update", "--autolock", "--backup-restic", "backups");
-            browser.click("Back up").confirm("Back up").awaitGone("--backup-restic").awaitIn("Local volumes", "db\\.1\\s+(now|\\d+ s ago)\\s+\\d+ B")
+            browser.click("Back up").confirm("Back up").awaitGone("--backup-restic")
+                    .awaitIn("Local volumes", "db\\.1\\s+(now|\\d+ s ago)\\s+\\d+ B")
                     .picture("volume-backup");
 
             Path restored = dir.resolve("restored");
