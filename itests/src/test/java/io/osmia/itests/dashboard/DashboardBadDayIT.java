@@ -142,7 +142,8 @@ class DashboardBadDayIT {
 
     private void findTheWrongPassword(String... difference) {
         browser.click("shop_api").awaitIn("Why it fails", "password authentication failed", "exit code 1",
-                "\\d+ restarts", "revision 2", "by administrator.*, in a deployment").awaitIn("Why it fails", difference);
+                "\\d+ restarts", "revision 2", "by administrator.*, in a deployment")
+                .awaitIn("Why it fails", difference);
         assertThat(browser.text()).doesNotContain("sesame", "barley");
     }
 

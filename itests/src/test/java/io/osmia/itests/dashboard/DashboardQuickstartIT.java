@@ -95,7 +95,8 @@ class DashboardQuickstartIT {
 
         browser.click("File").click("Show the plan").await("Nothing would change").click("Cancel")
                 .picture("stack-file");
-        browser.click("Do not roll back if a service fails").planEdit("exec sleep 100000", "exit 7").await("update service shop_web").confirm("Deploy")
+        browser.click("Do not roll back if a service fails").planEdit("exec sleep 100000", "exit 7")
+                .await("update service shop_web").confirm("Deploy")
                 .await("The update is paused", "non-zero exit (7)").picture("stack-broken");
         browser.await("Why it fails", "exit code 7", "revision 2");
 
