@@ -127,7 +127,7 @@ class DashboardBadDayIT {
 
     @Test
     void aWrongPassword() throws IOException {
-        findTheWrongPassword();
+        findTheWrongPassword("DB_PASSWORD=.*db_password", "DB_PASSWORD=.*staging_password");
         browser.picture("password-1").click("shop_api.1")
                 .awaitIn("Why it failed", "password authentication failed", "exit code 1").picture("password-2");
     }
@@ -135,21 +135,24 @@ class DashboardBadDayIT {
     @Test
     void aViewerFindsItToo() throws IOException {
         browser.open(Links.of(osmia.manager(), dir, "vera", "viewer")).await("vera · viewer");
-        findTheWrongPassword();
+        // A viewer sees no values of variables.
+        findTheWrongPassword("secretName\\s+db_password\\s+staging_password");
         assertThat(browser.hasButton("Edit")).isFalse();
     }
 
-    private void findTheWrongPassword() {
+    private void findTheWrongPassword(String... difference) {
         browser.click("shop_api").awaitIn("Why it fails", "password authentication failed", "exit code 1",
-                "\\d+ restarts", "revision 2", "by administrator.*, in a deployment", "DB_PASSWORD=.*db_password",
-                "DB_PASSWORD=.*staging_password");
+                "\\d+ restarts", "revision 2", "by administrator.*, in a deployment")
+                .awaitIn("Why it fails", difference);
         assertThat(browser.text()).doesNotContain("sesame", "barley");
     }
 
     @Test
     void aTaskWithoutRoom() throws IOException {
-        browser.click("search").awaitIn("Why it waits", "search.1 needs\\s+0.5 cores\\s+4 TiB\\s+node.labels.disk==ssd",
-                "(?s)beta.*GiB\\s+unreserved\\s+disk=ssd.*alpha.*GiB\\s+unreserved\\s+no labels").picture("room-1");
+        browser.click("search")
+                .awaitIn("Why it is pending", "search.1 needs\\s+0.5 cores\\s+4 TiB\\s+node.labels.disk==ssd",
+                        "(?s)beta.*GiB\\s+unreserved\\s+disk=ssd.*alpha.*GiB\\s+unreserved\\s+no labels")
+                .picture("room-1");
         browser.click("beta").await("Memory reserved", "GiB unreserved").picture("room-2");
     }
 
@@ -164,7 +167,8 @@ class DashboardBadDayIT {
     @Test
     void anEditWarnsOfTheNextCommit() throws IOException {
         browser.go("/services/blog_web").click("Edit").type("Variable 1", "THEME=dark").click("Show the plan")
-                .await("follows main of https://127.0.0.1", "The next commit", "THEME=dark").picture("edit-git");
+                .await("from the branch main of https://127.0.0.1", "The next commit", "THEME=dark")
+                .picture("edit-git");
     }
 
     @Test

@@ -87,7 +87,9 @@ class DashboardManagementIT {
                 .listServices(ListServicesRequest.getDefaultInstance()).getServicesList().stream()
                 .filter(service -> UpdateCodes.of(service.getUpdateStatus()) == UpdateCode.PROMOTABLE).count() == 2);
 
-        browser.click("Promote").confirm("Promote").await("all tasks are new", () -> runningWith("100002") == 4);
+        browser.click("Promote").await("Promotes revision 2 of pair_a", "Promotes revision 2 of pair_b", "100002")
+                .picture("stack-promote").confirm("Promote")
+                .await("all tasks are new", () -> runningWith("100002") == 4);
 
         assertThat(browser.click("History").await("Revision 2").text()).doesNotContain("Revision 3");
         browser.click("Roll back to 1").confirm("Roll back to 1").await("all tasks are old",
@@ -97,19 +99,21 @@ class DashboardManagementIT {
     @Test
     void thePageFollowsAnAtomicDeploymentToItsRollback() throws IOException {
         Path crash = dir.resolve("crash");
+        // The first deployment of a stack is never rolled back.
+        osmia("stack deploy -c " + write("stack.yml", IDLE) + " brief");
         browser.go("/deploy").type("Name", "brief").type("Compose file", """
                 services:
                   web:
                     image: osmia/host
                     command: [sh, -c, "until test -e %s; do sleep 0.1; done; exit 7"]
                     environment: {MODE: "${UNSET}"}
-                    deploy: {labels: {osmia.update.observe: 1h}}
+                    deploy: {replicas: 1, labels: {osmia.update.observe: 1h}}
                 """.formatted(crash)).click("Show the plan")
                 .confirm("Deploy");
         browser.await("Last deployment", "observing", "dashboard").click("1 warning").await("UNSET")
-                .picture("stack-deployment").click("History").await("brief_web created");
+                .picture("stack-deployment").click("History").await("brief_web updated");
         Files.createFile(crash);
-        browser.await("No such stack", "rolled back", "service brief_web").picture("stack-taken-back");
+        browser.await("automatic rollback", "rolled back", "service brief_web").picture("stack-taken-back");
     }
 
     @Test
@@ -118,7 +122,8 @@ class DashboardManagementIT {
                 "services:\n  db: {image: localhost/db:1, volumes: ['%s:/data'], deploy: {replicas: 0}}\nvolumes: {%1$s: {}}\n";
         deploy("notes", file.formatted("one"));
         browser.go("/deploy").type("Name", "notes").type("Compose file", file.formatted("two")).click("Show the plan")
-                .await("would start on notes_two").picture("stack-other-data").click("Let services start on other data")
+                .await("would start on notes_two").picture("stack-other-data")
+                .click("Allow services to switch to other volumes")
                 .click("Show the plan").confirm("Deploy").await("Last deployment");
         assertThat(osmia("stack export notes")).contains("two");
     }
@@ -130,7 +135,7 @@ class DashboardManagementIT {
         browser.planEdit("100000", "100003").await("update service race_web");
         osmia("service update race_web --env COLLEAGUE=anna");
 
-        browser.click("Deploy").await("has changed meanwhile", "COLLEAGUE=anna");
+        browser.click("Deploy").await("was changed after the plan", "Your file now includes those changes");
 
         assertThat(osmia("stack export race")).contains("COLLEAGUE").doesNotContain("100003");
     }
@@ -254,12 +259,12 @@ class DashboardManagementIT {
                 }
                 assertThat(page.call("Control/ListClusters", "{}").toString()).doesNotContain("SWMTKN");
                 assertThat(page.call("Page/Stack", "{\"stack\":\"rival\"}").toString())
-                        .contains(holder.equals("ci") ? "not found" : "100004");
+                        .contains(holder.equals("ci") ? "not found" : "(hidden)").doesNotContain("100004");
             }
         }
 
         browser.open(link("vera")).await("viewer");
-        Map.of("/stacks", "Routes and ports", "/stacks/rival/file", "100004", "/stacks/rival/history", "Revision 1",
+        Map.of("/stacks", "Routes and ports", "/stacks/rival/file", "(hidden)", "/stacks/rival/history", "Revision 1",
                 "/deploy", "cannot deploy",
                 "/services/" + job + "/spec", "All fields", "/secrets", "rival_key", "/nodes", "leader")
                 .forEach((route,

@@ -95,7 +95,8 @@ class DashboardQuickstartIT {
 
         browser.click("File").click("Show the plan").await("Nothing would change").click("Cancel")
                 .picture("stack-file");
-        browser.planEdit("exec sleep 100000", "exit 7").await("update service shop_web").confirm("Deploy")
+        browser.click("Do not roll back if a service fails").planEdit("exec sleep 100000", "exit 7")
+                .await("update service shop_web").confirm("Deploy")
                 .await("The update is paused", "non-zero exit (7)").picture("stack-broken");
         browser.await("Why it fails", "exit code 7", "revision 2");
 
@@ -118,6 +119,13 @@ class DashboardQuickstartIT {
     }
 
     @Test
+    void anExecutorWithoutAnEngineIsUnavailable() throws IOException {
+        assertThat(browser.go("/plugins/docker").await("unavailable", "docker.sock").picture("plugin-no-engine").text())
+                .doesNotContain("active");
+        browser.go("/plugins/process").await("active");
+    }
+
+    @Test
     void theExampleRuns() throws IOException {
         browser.go("/deploy").picture("deploy").click("Insert an example")
                 .click("Show the plan")
@@ -134,13 +142,14 @@ class DashboardQuickstartIT {
             secrets: [password]
         secrets:
           password: {environment: PASSWORD}
-        """).click("Show the plan").await("short of tasks", "get no secrets or configs as files", "{secret: NAME}")
+        """).click("Show the plan")
+                .await("could not be started", "get no secrets or configs as files", "{secret: NAME}")
                 .picture("deploy-secret-file");
-        assertThat(browser.text()).doesNotContain("would converge");
+        assertThat(browser.text()).doesNotContain("can apply this change");
 
         // No registry is asked for an image of localhost.
         browser.click("Cancel").planEdit("osmia/host", "localhost/web")
-                .await("1 task would wait", "does not run as root", "start the engine", "Deploy anyway")
+                .await("1 task would stay pending", "does not run as root", "start the engine", "Deploy anyway")
                 .picture("deploy-no-engine");
     }
 
