@@ -74,7 +74,8 @@ record Coexistence(StoreSnapshot swarm, StoreSnapshot moved, StoreSnapshot clust
                 .filter(network -> !ImportDiff.isEncrypted(network.getSpec())
                         && vxlanIds(network).anyMatch(taken::contains))
                 .map(network -> warning("network", network.getSpec().getAnnotations().getName(),
-                        "has a VXLAN number of the swarm; remove it and create it again"))
+                        "uses the same VXLAN ID as a network of the swarm; remove it from this cluster and create"
+                                + " it again"))
                 .toList();
     }
 

@@ -78,7 +78,8 @@ final class StorageRules {
                     KEY, mount.target());
         } else if (folders.stream().anyMatch(folder -> contains(source, folder))
                 && review.object().labels().getOrDefault("osmia.selinux-relabel", "").contains(mount.target() + ":Z")) {
-            review.refuse("profiles", "the option Z would close " + mount.source() + " to all other tasks; use z", KEY,
+            review.refuse("profiles", "the SELinux option Z would make " + mount.source() + " inaccessible to all"
+                    + " other tasks; use z", KEY,
                     mount.target());
         }
     }

@@ -73,25 +73,25 @@ final class WorkloadRules {
     private static void isolation(Review review, ReviewedService service) {
         HostAccess host = service.workload().privileges().host();
         if (isProcess(service)) {
-            review.refuse("host-processes", "its tasks would run outside of a container", "image");
+            review.refuse("host-processes", "the service's tasks would run outside of a container", "image");
         }
         if (host.privileged()) {
             review.refuse("privileged", "a privileged container has full access to its host", "privileged");
         }
         if (!host.devices().isEmpty() || !host.cdiNames().isEmpty() || !host.gpus().isEmpty()) {
-            review.refuse("devices", "it requests host devices", "devices");
+            review.refuse("devices", "the container requests host devices", "devices");
         }
         ResourceAmounts reserved = service.resources().reservations();
         if (!reserved.discrete().isEmpty() || !reserved.named().isEmpty()) {
-            review.refuse("devices", "it reserves generic resources, such as GPUs", "deploy", "resources",
+            review.refuse("devices", "the container reserves generic resources, such as GPUs", "deploy", "resources",
                     "reservations");
         }
         if (host.hostPid() || host.hostIpc()) {
-            review.refuse("host-namespaces", "it would share the machine's process or IPC namespace",
+            review.refuse("host-namespaces", "the container would share the machine's process or IPC namespace",
                     host.hostPid() ? "pid" : "ipc");
         }
         if (service.uses().stream().anyMatch(use -> use.kind().equals("network") && use.name().equals("host"))) {
-            review.refuse("host-namespaces", "it would share the machine's network", "networks");
+            review.refuse("host-namespaces", "the container would share the machine's network", "networks");
         }
     }
 
@@ -101,12 +101,13 @@ final class WorkloadRules {
         workload.capabilityAdd().stream().map(WorkloadRules::capability)
                 .filter(name -> !DEFAULT_CAPABILITIES.contains(name) && !allowed.contains(name))
                 .forEach(name -> review.refuseUnless(review.setting("capabilities", name), "capabilities",
-                        "it adds the capability " + name, "cap_add", name));
+                        "the container adds the capability " + name, "cap_add", name));
         Privileges given = workload.privileges();
         if (!given.seccomp().equals(Privileges.Seccomp.DEFAULT) || given.appArmor() != Privileges.AppArmor.DEFAULT
                 || !given.seLinux().equals(Privileges.SeLinux.DEFAULT)
                 || !given.credentialSpec().equals(Privileges.CredentialSpec.NONE)) {
-            review.refuse("profiles", "it replaces the engine's profile for seccomp, AppArmor, SELinux or credentials",
+            review.refuse("profiles", "the container replaces the engine's profile for seccomp, AppArmor, SELinux"
+                    + " or credentials",
                     "security_opt");
         }
         if (workload.oomScoreAdj() < 0) {

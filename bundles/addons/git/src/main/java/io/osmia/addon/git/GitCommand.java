@@ -91,7 +91,7 @@ public final class GitCommand implements Command {
     private static void add(Invocation call) {
         Source source = Source.of(call);
         Source.require(!call.isSet("--paused") || !call.isSet(OTHER_DATA),
-                "with --paused, pass " + OTHER_DATA + " to 'git sync'");
+                "--paused deploys nothing yet; leave out " + OTHER_DATA + ", and pass it to 'osmia git sync' later");
         Records<Followed> records = Followed.in(call.client()).register("stacks that follow git");
         if (records.find(source.stack()).isPresent()) {
             throw new CommandException("stack " + source.stack() + " follows git already; for other settings, first run"

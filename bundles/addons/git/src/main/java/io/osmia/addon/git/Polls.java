@@ -120,7 +120,7 @@ final class Polls implements AutoCloseable {
             stack.run(head);
         } catch (RuntimeException | StackOverflowError e) {
             // One stack must not stop the others. The exception's message could quote a secret.
-            stack.postpone("the deployment has failed with " + e.getClass().getName() + " at "
+            stack.postpone("the deployment failed because of an internal error, " + e.getClass().getName() + " at "
                     + Stream.of(e.getStackTrace()).limit(2).toList());
         } finally {
             fetches.release(permits);

@@ -118,7 +118,8 @@ final class RemoteCommit implements Commit, FileTree {
     @Override
     public byte[] read(String path) throws IOException {
         if (++reads > MOST_READS) {
-            throw new GitException("the stack reads files more than " + MOST_READS + " times", true);
+            throw new GitException("the stack reads files more than " + MOST_READS + " times; reduce the files that"
+                    + " it refers to", true);
         }
         byte[] content = git.run(path, FILE_MIB, SHORT, "cat-file", "blob", Objects.requireNonNull(blobs.get(path)));
         if (content.length < LONGEST_LFS_POINTER && new String(content, UTF_8).startsWith(LFS_POINTER)) {

@@ -105,8 +105,9 @@ public final class StackSync {
             if (onlyPlans) {
                 finish(stored -> stored, answer(commit, plan, List.of()));
             } else if (runningJob(plan).orElse(null) instanceof String job) {
-                postpone(Obstacle.WAIT, "the commit changes job " + job + ", which still runs; 'osmia git sync "
-                        + stack.name() + "' stops it");
+                postpone(Obstacle.WAIT, "the commit changes job " + job + ", which is still running; wait for the"
+                        + " job, or run 'osmia git sync "
+                        + stack.name() + "' to stop it and deploy now");
             } else {
                 begin(commit, request.began(), plan)
                         .ifPresent(writing -> deploy(commit, writing, plan, files.used(), checksum));

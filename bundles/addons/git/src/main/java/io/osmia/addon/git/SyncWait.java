@@ -124,8 +124,8 @@ final class SyncWait {
 
     private void pause() {
         if (System.nanoTime() - end >= 0) {
-            throw new CommandException("the leader has not finished yet; see 'osmia git ls' and 'osmia status'",
-                    TIMED_OUT);
+            throw new CommandException("timed out waiting for the sync, which continues in the cluster;"
+                    + " see 'osmia git ls' and 'osmia status'", TIMED_OUT);
         }
         client.sleep(Duration.ofMillis(200));
     }

@@ -66,7 +66,7 @@ public final class RetireController implements Controller {
         context.report(rules.managers() == 0 ? List.of()
                 : List.of(
                         Problem.warning(RETIRE_INCOMPLETE, "plugin", "", name(),
-                                "the plugin removes no manager until 'minutes' is set")
+                                "dead managers are not removed, because the plugin's setting 'minutes' is not set")
                                 .next("Set how long a node may be down before it is removed.",
                                         "osmia plugin set retire minutes=1440")));
     }

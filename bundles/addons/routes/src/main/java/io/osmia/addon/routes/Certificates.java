@@ -177,7 +177,8 @@ final class Certificates implements AutoCloseable {
                 }
             }
         } catch (AcmeException | IOException | GeneralSecurityException | RuntimeException e) {
-            LOG.info("certificate of {}: the check for an early order has failed: {}", names, e.toString());
+            LOG.info("certificate of {}: cannot check whether to order it ahead of schedule; the check is repeated"
+                    + " later: {}", names, e.toString());
         }
     }
 

@@ -63,7 +63,8 @@ final class RouteLoop {
         } catch (RuntimeException e) {
             // Without its message, which could quote a secret of the settings.
             context.report(List.of(Problem.critical(ROUTES_DEGRADED, "plugin", "", "routes",
-                    "The proxies keep their last configuration after " + e.getClass().getName() + " at "
+                    "The routes were not updated, so the proxies keep their last configuration. Internal error: "
+                            + e.getClass().getName() + " at "
                             + Stream.of(e.getStackTrace()).limit(2).toList())));
         }
     }

@@ -28,7 +28,8 @@ record UserCertificates(List<Issued> all, String error) {
                     "The setting certificates is invalid, and the previous certificates stay in use: "
                             + e.getMessage());
         } catch (StatusRuntimeException e) {
-            return new UserCertificates(all, "No copy of the setting certificates was stored: " + e.getMessage());
+            return new UserCertificates(all, "The setting 'certificates' is in use, but its fallback copy could not"
+                    + " be stored: " + e.getMessage());
         }
     }
 }

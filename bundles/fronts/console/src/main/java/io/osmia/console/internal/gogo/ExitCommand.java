@@ -23,7 +23,7 @@ final class ExitCommand implements Function {
         private static final long serialVersionUID = 1L;
 
         Exit() {
-            super("'exit' has no effect before the end of a pipe");
+            super("'exit' has no effect in a pipe, unless it is the last command");
         }
     }
 

@@ -32,7 +32,8 @@ record Histories(Path folder) {
         } catch (FileAlreadyExistsException e) {
             return Optional.of(file);
         } catch (IOException e) {
-            LOG.warn("shell: this session has no history file: {}", e.toString());
+            LOG.warn("shell: the command history of this session is not saved,"
+                    + " because its file cannot be created: {}", e.toString());
             return Optional.empty();
         }
     }

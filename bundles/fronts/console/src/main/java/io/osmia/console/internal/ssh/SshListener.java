@@ -124,7 +124,7 @@ final class SshListener implements SessionListener, ChannelListener, AutoCloseab
         } catch (IOException e) {
             LOG.debug("ssh: sessions stay open while the authorized keys cannot be read: {}", e.getMessage());
         } catch (RuntimeException e) { // an exception would cancel the periodic check
-            LOG.error("ssh: the keys of the sessions were not checked", e);
+            LOG.error("ssh: cannot check open sessions for revoked keys; they stay open until the next check", e);
         }
     }
 
@@ -201,7 +201,7 @@ final class SshListener implements SessionListener, ChannelListener, AutoCloseab
             }
             return key.isPresent();
         } catch (IOException e) {
-            LOG.warn("ssh: all logins are refused: {}", e.getMessage());
+            LOG.warn("ssh: all logins are refused until the file of authorized keys is fixed: {}", e.getMessage());
             return false;
         }
     }

@@ -52,7 +52,8 @@ final class BindPlacement {
         }
         if (common.isEmpty()) {
             throw new HttpException(400,
-                    "no node has all mounted paths of this container: " + String.join(", ", places));
+                    "the container's bind mounts must all exist on one node, but are on different nodes: "
+                            + String.join(", ", places));
         }
         wanted.addConstraints(ImagePlacement.constraint(false,
                 common.stream().map(Node::getId).limit(ImagePlacement.MOST_NODES).toList()));

@@ -63,7 +63,8 @@ final class ClusterContainers {
         throw container.getServiceId().isEmpty()
                 ? new HttpException(409, "container " + reference + " is being rescheduled"
                         + (container.getProblem().isEmpty() ? "" : ": " + container.getProblem()))
-                : new HttpException(404, "No such container: " + reference + "; its task is no container of an engine");
+                : new HttpException(404, "No such container: " + reference + "; its task does not run as a Docker"
+                        + " or Podman container");
     }
 
     static boolean isInEngine(Container container) {

@@ -119,7 +119,8 @@ public final class ContainerNetworks {
             }
             GoJson.array(host, "ExtraHosts").add(parts[parts.length - 1] + ":" + GoJson.text(
                     endpoint.orElseThrow(() -> new HttpException(400,
-                            "cannot link to " + parts[0] + ": no such container is in a network of this one")),
+                            "cannot link to " + parts[0] + ": no container of that name shares a network with the"
+                                    + " new container")),
                     "IPAddress"));
         }
     }

@@ -205,8 +205,8 @@ public final class LocalVolumes {
             requireDriver(name, GoJson.text(body, "Driver"));
             Node node = engines.nodes().stream().filter(one -> !listing.unreachable().contains(NodeName.of(one)))
                     .findFirst()
-                    .orElseThrow(() -> new HttpException(400, "volume " + name + " would be local to one engine, and no"
-                            + " node offers one; for a volume of the cluster add --driver and --type mount"));
+                    .orElseThrow(() -> new HttpException(400, "volume " + name + " cannot be created: no reachable"
+                            + " node has Docker or Podman; for a cluster volume add --driver and --type mount"));
             EngineReply created = EngineReplies.successes(engines.only(node::equals)
                     .ask(EngineCall.request("", "POST", "/volumes/create").setJson(placeholder.toString()))).getFirst();
             return new Copy(node, created.json().getAsJsonObject()).shown();

@@ -56,7 +56,7 @@ final class VolumePlacement {
                 if (listing.named(name).stream().allMatch(Copy::isPlaceholder) && !listing.unreachable().isEmpty()) {
                     created.getOutcomeBuilder().addWarnings("volume " + name + " is new and empty; "
                             + String.join(", ", listing.unreachable())
-                            + " did not answer, and may have one of this name");
+                            + " did not answer, and may have an existing volume of this name with your data");
                 }
             }
             return created.build();

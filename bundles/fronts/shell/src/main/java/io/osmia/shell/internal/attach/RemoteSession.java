@@ -143,7 +143,8 @@ final class RemoteSession {
 
         @Override
         public void onCompleted() {
-            onError(Status.INTERNAL.withDescription("the node did not report how it ended").asException());
+            onError(Status.INTERNAL.withDescription("the shell session ended without an exit code from the node")
+                    .asException());
         }
     }
 }

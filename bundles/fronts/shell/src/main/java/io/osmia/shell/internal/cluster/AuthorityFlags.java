@@ -27,7 +27,7 @@ final class AuthorityFlags {
     @Option(names = "--ca-key", paramLabel = "FILE", description = "With --ca-cert: its key (PEM); without this flag, an external CA must have the key.")
     private @Nullable Path key;
 
-    @Option(names = "--external-ca", paramLabel = "protocol=cfssl,url=URL", description = "External CA that signs instead of the managers; replaces all, 'none' removes all. Also cacert=FILE. Repeatable.")
+    @Option(names = "--external-ca", paramLabel = "protocol=cfssl,url=URL", description = "External CA that signs instead of the managers; replaces all existing values, 'none' removes all. Also cacert=FILE. Repeatable.")
     private @Nullable List<String> externalCas;
 
     /** Validates the flags without a call. Throws IllegalArgumentException with a message for the user. */

@@ -167,7 +167,8 @@ final class ClusterBackup extends SessionCommand {
     private void write(OutputStream target, List<AgeKey> keys) throws IOException {
         Iterator<BackupChunk> chunks = session.backups().backup(BackupRequest.getDefaultInstance());
         if (!chunks.hasNext()) {
-            throw Failure.refused("the manager sent an empty backup; look at its log");
+            throw Failure.refused("the manager sent an empty backup; see its log"
+                    + " (under systemd: 'journalctl -u osmia')");
         }
         OutputStream out = keys.isEmpty() ? target : AgeFile.encrypting(target, keys);
         while (chunks.hasNext()) {

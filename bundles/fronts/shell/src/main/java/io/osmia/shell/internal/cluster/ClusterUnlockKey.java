@@ -38,6 +38,6 @@ final class ClusterUnlockKey extends SessionCommand {
     private String key() {
         return Clusters.unlockKey(session)
                 .orElseThrow(() -> Failure.refused("autolock is off, so there is no unlock key; "
-                        + "'osmia cluster update --autolock=true' locks them"));
+                        + "'osmia cluster update --autolock=true' turns it on"));
     }
 }

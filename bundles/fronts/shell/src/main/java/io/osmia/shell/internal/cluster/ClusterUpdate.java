@@ -50,7 +50,7 @@ final class ClusterUpdate extends SessionCommand {
     @Option(names = "--wireguard", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Whether all traffic of tasks between nodes goes through WireGuard, which also works across NAT. New clusters have it on.")
     private @Nullable Boolean wireguard;
 
-    @Option(names = "--default-addr-pool", paramLabel = "SUBNET", split = ",", description = "Address pool for the subnets of new networks; replaces all. Repeatable. Empty: 10.0.0.0/8, then the other private ranges.")
+    @Option(names = "--default-addr-pool", paramLabel = "SUBNET", split = ",", description = "Address pool for the subnets of new networks; replaces all existing values. Repeatable. Empty: 10.0.0.0/8, then the other private ranges.")
     private @Nullable List<String> pools;
 
     @Option(names = "--default-addr-pool-mask-length", paramLabel = "BITS", description = "Prefix length of those subnets. Empty: 24.")

@@ -88,7 +88,8 @@ record ScheduledBackups(NodeConnection session) {
             own = session.clusterBackups().listBackups(ClusterBackupsRequest.newBuilder().setLocal(true).build())
                     .getManagers(0);
         } catch (StatusRuntimeException e) {
-            return RefusalCode.BUNDLE_MISSING.is(e) ? Optional.of("none; this manager runs without the bundle backups")
+            return RefusalCode.BUNDLE_MISSING.is(e)
+                    ? Optional.of("none; this manager runs without the optional bundle 'backups'")
                     : Optional.empty();
         }
         String last = own.getBackupsCount() == 0 ? "none yet"

@@ -74,7 +74,8 @@ public record ContextFiles(Map<String, String> environment) {
 
     private Failure damaged(String name) {
         return Failure.refused(
-                file(name) + " is no JSON with a list of hosts; correct it, or run 'osmia context rm " + name + "'");
+                file(name) + " is not a valid context file (JSON with a list of hosts); correct it, or run"
+                        + " 'osmia context rm " + name + "'");
     }
 
     public List<String> names() {

@@ -190,7 +190,7 @@ public final class GlobalOptions implements Runnable {
         }
         if (NamedContext.isSsh(managers)) {
             if (certificates != null) {
-                throw Failure.usage("ssh:// needs no --certificates; leave them out");
+                throw Failure.usage("--certificates does not apply to an ssh:// host; leave it out");
             }
             return new ManagerAddress.Remote(managers, Path.of(""));
         }

@@ -14,7 +14,7 @@ public final class LogDriverFlags {
     @Option(names = "--log-driver", paramLabel = "NAME", description = "Logging driver for the containers, such as syslog. An empty NAME: the default.")
     private @Nullable String name;
 
-    @Option(names = "--log-opt", paramLabel = "KEY=VALUE", description = "Logging driver option. Repeatable; replaces all.")
+    @Option(names = "--log-opt", paramLabel = "KEY=VALUE", description = "Logging driver option. Repeatable; replaces all existing values.")
     private @Nullable List<String> options;
 
     /**

@@ -52,7 +52,7 @@ public final class LoopbackPort implements AutoCloseable {
                         client.setOption(StandardSocketOptions.SO_LINGER, -1);
                     }
                 } catch (Exception e) { // whatever ends one connection, the user gets one line and no stack trace
-                    Warning.print(session, "a connection has failed: "
+                    Warning.print(session, "a connection to the forwarded port has failed: "
                             + (e instanceof StatusRuntimeException call ? Failure.of(call) : e).getMessage());
                     session.err().flush();
                 }

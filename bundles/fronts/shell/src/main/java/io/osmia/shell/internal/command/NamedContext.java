@@ -56,7 +56,7 @@ public record NamedContext(String name, List<String> hosts, String certificates,
     public void requireCluster(Object machine, String found) {
         if (!clusterId.isEmpty() && !clusterId.equals(found)) {
             throw Failure.refused(machine + " belongs to another cluster than " + name
-                    + " now; correct that with 'osmia context set'");
+                    + " now; correct the context's hosts with 'osmia context set NAME HOST...'");
         }
     }
 }

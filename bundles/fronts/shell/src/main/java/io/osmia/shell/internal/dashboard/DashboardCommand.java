@@ -39,7 +39,7 @@ public final class DashboardCommand extends SessionCommand {
         CreateDashboardLinkResponse link =
                 session.dashboards().createLink(CreateDashboardLinkRequest.getDefaultInstance());
         if (!link.getUrl().matches("https?://[!-~]+")) {
-            throw Failure.refused("the manager's answer is not a link");
+            throw Failure.refused("cannot open the dashboard: the manager did not return a valid URL");
         }
         Optional<SshTarget> machine = SshConnector.machineOf(session);
         if (link.getLoopback() && machine.isPresent()) {

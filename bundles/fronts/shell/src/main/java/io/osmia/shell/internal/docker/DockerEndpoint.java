@@ -46,7 +46,7 @@ final class DockerEndpoint {
 
     private String overSsh(String url) {
         if (port != null) {
-            throw Failure.usage("--port is not for ssh://");
+            throw Failure.usage("--port does not apply to an ssh:// host; leave it out");
         }
         SshTarget machine = SshTarget.parse(url);
         Path control = Path.of(machine.socket().isEmpty() ? "/var/lib/osmia/osmia.sock" : machine.socket());

@@ -103,8 +103,9 @@ final class EventSelection {
                 .filter(type -> type.equals(TASK) || owners.stream().allMatch(type::equals))
                 .toList();
         if (possible.isEmpty()) {
-            throw Failure.usage("nothing of the type " + String.join(", ", types)
-                    + " belongs to a service or node; leave out --filter type, or --filter service and node");
+            throw Failure.usage("no event can match: objects of the type " + String.join(", ", types)
+                    + " do not belong to the given service or node; leave out either the filter type, or the"
+                    + " filters service and node");
         }
         return possible;
     }

@@ -38,7 +38,8 @@ final class ColumnValues {
             return Optional.of(title + " must not be empty; is a variable unset?");
         }
         if (text.matches("(?s)\\[.*|.*\\s.*") && NEVER_EMPTY.contains(title)) {
-            return Optional.of("it is compared as one value; give a condition for each value of a list");
+            return Optional.of("the text is compared as a single value, not as a list; give one condition for each"
+                    + " value");
         }
         if (!possible.isEmpty()) {
             return Optional.of(title + " is one of '" + String.join("', '", possible) + "'"

@@ -56,7 +56,8 @@ final class ClusterUpgrade extends SessionCommand {
             ManagerCommands cluster =
                     new ManagerCommands(byNode.values().stream().filter(one -> one.identity().orElseThrow().manager())
                             .findFirst().map(logins::to)
-                            .orElseThrow(() -> Failure.unreachable("no manager is among the machines that answer")));
+                            .orElseThrow(() -> Failure.unreachable("no manager can be reached over SSH; check that"
+                                    + " the managers are up and listed in --host or the context")));
             List<Node> nodes = cluster.nodes();
             requireOneStep(nodes);
             RoundRisks.requireAllPresent(nodes);
@@ -152,7 +153,8 @@ final class ClusterUpgrade extends SessionCommand {
         }
         Map<String, String> files = cluster.backUp();
         if (files.isEmpty()) {
-            Warning.print(session, "the managers run without the bundle backups, so they keep none to downgrade with");
+            Warning.print(session, "no backup is made before the upgrade, so you cannot downgrade from one: a"
+                    + " manager runs without the optional bundle 'backups'");
             return;
         }
         String name = BackupFile.BEFORE_UPGRADE + NodeSoftware.version(AdditionPlan.leader(nodes)) + ".age";

@@ -73,7 +73,8 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
         for (Path file : files) {
             if (!Files.isRegularFile(file) || !Files.isReadable(file)
                     || !file.toString().matches("(?s).*\\.(deb|tar\\.gz)")) {
-                throw Failure.usage(file + " is no readable .deb or .tar.gz; name Osmia's package or its archive");
+                throw Failure.usage(file + " is not a readable .deb or .tar.gz file; name Osmia's package or its"
+                        + " archive");
             }
         }
         return files;

@@ -81,7 +81,8 @@ record Machine(SshTarget login, List<String> facts) {
             return Optional.of(NodeCertificate.of(Base64.getDecoder().decode(fact("certificate"))));
         } catch (CertificateException e) {
             throw refusal(
-                    "has the state of a node in /var/lib/osmia, and no readable certificate; repair it, or move it away");
+                    "has the state of a node in /var/lib/osmia, but the node's certificate cannot be read; restore"
+                            + " the certificate, or move that folder away");
         }
     }
 

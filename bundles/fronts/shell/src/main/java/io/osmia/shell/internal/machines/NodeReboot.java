@@ -61,7 +61,7 @@ final class NodeReboot extends SessionCommand {
         boolean begins = all || !names.isEmpty();
         boolean needsNodes = consent.isPlanOnly() || override.isAsked();
         if ((all && !names.isEmpty()) || (begins && cancel) || (!begins && needsNodes)) {
-            throw Failure.usage("give either nodes or --all; or --cancel alone");
+            throw Failure.usage("name the nodes to reboot or give --all, but not both; --cancel must be given alone");
         }
         if (begins) {
             begin();

@@ -69,7 +69,7 @@ final class ProductionChecks {
         checks.put("networks", this::networks);
         checks.put("alerts", this::alerts);
         checks.put("patches", () -> gapIf(!label(ServiceSettings.AUTO_UPDATE.key()).matches("deploy|notify"),
-                "newer images are neither deployed nor reported",
+                "automatic image updates are off, so newer images are neither deployed nor reported",
                 "osmia cluster update --label-add osmia.auto-update=deploy"));
         checks.put("backups", this::backups);
         checks.put("volumes", this::volumes);
@@ -87,7 +87,8 @@ final class ProductionChecks {
     }
 
     private Stream<Gap> nodes() {
-        return Stream.of(nodesThat(node -> !Reboots.isPresent(node), "away", "osmia node inspect %s"),
+        return Stream.of(nodesThat(node -> !Reboots.isPresent(node), "nodes that are down or unreachable",
+                "osmia node inspect %s"),
                 nodesThat(node -> node.getSpec().getAvailability() != NodeSpec.Availability.ACTIVE, "drained or paused",
                         "osmia node activate %s"),
                 gapIf(nodes.stream().filter(NodeSoftware::isOsmia).map(NodeSoftware::version).distinct().count() > 1,
@@ -103,7 +104,7 @@ final class ProductionChecks {
                 .flatMap(loss -> gapOf(
                         loss.getShortServicesList().stream().map(ServicePlan::getName)
                                 .filter(name -> !pinned.contains(name)),
-                        "would lack replicas without " + loss.getNode(),
+                        "services that would lack replicas if node " + loss.getNode() + " failed",
                         "osmia cluster what-if --down " + QuotedWords.quote(loss.getNode())));
     }
 
@@ -113,7 +114,7 @@ final class ProductionChecks {
                         && !AutomaticOrder.startsFirst(spec))
                         || (spec.getUpdate().getFailureAction() != UpdateConfig.FailureAction.ROLLBACK
                                 && Ownership.stack(spec.getAnnotations()).isEmpty())),
-                "a bad version can cause downtime",
+                "deploying a broken version can cause downtime for these services",
                 "osmia service update --update-order start-first --update-failure-action rollback %s");
     }
 
@@ -131,9 +132,11 @@ final class ProductionChecks {
         return Stream.of(
                 gapIf(label(NetworkLabels.WIREGUARD).isEmpty(), "the traffic between nodes is not encrypted",
                         "osmia cluster update --wireguard"),
-                gapIf(!bypassed.isEmpty(), "ports that ufw and firewalld cannot close: " + bypassed,
+                gapIf(!bypassed.isEmpty(), "these published ports stay open even if ufw or firewalld blocks them: "
+                        + bypassed,
                         "osmia cluster update --label-rm " + NetworkLabels.BYPASS),
-                gapIf(!unconfined.isEmpty(), "services of teams that can reach the cloud's metadata: " + unconfined,
+                gapIf(!unconfined.isEmpty(), "these services of teams could read credentials from the cloud"
+                        + " provider's metadata service: " + unconfined,
                         "osmia cluster update --label-rm " + NetworkLabels.UNCONFINED))
                 .flatMap(gaps -> gaps);
     }

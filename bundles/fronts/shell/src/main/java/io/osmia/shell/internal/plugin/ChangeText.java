@@ -26,8 +26,10 @@ final class ChangeText {
                 .toList();
         if (!onManagers.isEmpty() && onManagers.size() < onManagers.getFirst().getManagers()) {
             Warning.print(session,
-                    "this has changed " + onManagers.size() + " of " + onManagers.getFirst().getManagers()
-                            + " managers, and any of them may become the leader; --all changes all nodes");
+                    "the plugin was changed on only " + onManagers.size() + " of "
+                            + onManagers.getFirst().getManagers()
+                            + " managers, so the cluster's behavior depends on which one is the leader; repeat the"
+                            + " command with --all to change all nodes");
         }
     }
 

@@ -75,8 +75,8 @@ final class RolloutRun {
         }
         if (stopped) {
             throw Failure.refused(String.join("; ", failures)
-                    + "; nothing was changed on any node: wait for it, name the others with --node, or continue without it"
-                    + " with --on-failure continue");
+                    + "; nothing was changed on any node: wait for the unavailable nodes, name the others with"
+                    + " --node, or skip them with --on-failure continue");
         }
         List<NodePluginList> wanting =
                 left.values().stream().filter(node -> change.unnecessary(node).isEmpty()).toList();

@@ -46,7 +46,8 @@ final class PolicyMode extends SessionCommand {
         }, KeyRotation.getDefaultInstance());
         if (session.policies().listPolicies(ListPoliciesRequest.getDefaultInstance()).getPoliciesList().stream()
                 .noneMatch(known -> known.getName().equals(policy))) {
-            Warning.print(session, "no policy with the name " + policy + " is installed at present");
+            Warning.print(session, "the mode is saved, but has no effect yet: no policy with the name " + policy
+                    + " is installed at present");
         }
         session.out().println(policy);
     }

@@ -64,7 +64,7 @@ final class QuickstartStop {
             session.err().println("The node does not answer; stopping its processes directly.");
         } catch (StatusRuntimeException e) {
             session.err()
-                    .println("The node refuses (" + Failure.of(e).getMessage()
+                    .println("The node refuses to remove its services (" + Failure.of(e).getMessage()
                             + "); stopping its processes directly.");
         }
     }

@@ -49,7 +49,8 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
             // Other errors give no warning, since most machines that deploy have no engine.
             if (String.valueOf(e.getMessage()).contains("permission denied")) {
                 steps.warn(
-                        "you may not use this machine's engine, so a project that runs there is not moved; to move one, use sudo");
+                        "permission to use this machine's Docker or Podman was denied, so a Compose project that"
+                                + " runs there is not moved into the cluster; to move one, use sudo");
             }
             return Optional.empty();
         }
@@ -65,7 +66,8 @@ record ComposeProject(StackRun steps, Stack stack, List<ComposeContainer> contai
             if (nodes.size() < found.size()) {
                 steps.warn("the Compose project " + stack.name()
                         + " of your engine stays as it is, and its data is not moved;"
-                        + " a move needs an operator, and that engine on a node that is up");
+                        + " to move it into the cluster, you need the role operator, and its machine must be a"
+                        + " running node");
                 return Optional.empty();
             }
             return Optional.of(new ComposeProject(steps, stack, found, nodes, moved));

@@ -119,8 +119,9 @@ record MovePlan(ComposeProject project, StackChanges deployment) {
             boolean uploaded = NamedVolumes.isFolder(source) && wanted.getSecretsList().stream()
                     .anyMatch(secret -> (secret.getFile().getName() + "/").startsWith(target + "/"));
             if (!mounted && !uploaded) {
-                throw refusal("container " + container.name() + " has " + source + " at " + target
-                        + ", and its service would not; name the same files as for Compose, in " + container.folder());
+                throw refusal("container " + container.name() + " mounts " + source + " at " + target
+                        + ", but the service that replaces it would not; deploy the same Compose files that started"
+                        + " it, in " + container.folder());
             }
         });
     }

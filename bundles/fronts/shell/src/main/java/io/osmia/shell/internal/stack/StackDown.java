@@ -84,8 +84,9 @@ final class StackDown extends SessionCommand {
             return true;
         }
         throw Failure.usage(
-                ("'%1$s' is in this project, but arguments name stacks; write 'osmia stack down -p %2$s %1$s' for"
-                        + " services, or 'osmia stack rm %1$s' for stacks")
+                ("'%1$s' is a service of this project, but arguments are read as stack names;"
+                        + " write 'osmia stack down -p %2$s %1$s' for services,"
+                        + " or 'osmia stack rm %1$s' for stacks")
                         .formatted(String.join(" ", words), files.name()));
     }
 }

@@ -134,7 +134,8 @@ public final class LogOutput implements LogListener {
             case LogGap.NoTimestamps() ->
                 missing("the output of some tasks has no timestamps; use --tail N instead of --since");
             case LogGap.Reconnected() -> missing(
-                    "lines without a time that were printed while the leader changed or the connection was replaced");
+                    "lines without a timestamp may have been lost while the leader changed or the connection was"
+                            + " replaced");
             case LogGap.OnOtherNodes(List<Task> tasks) -> {
                 onOtherNodes.addAll(tasks);
                 warnIfFollowing(notShown(tasks));

@@ -112,7 +112,8 @@ final class TeamSet extends SessionCommand {
         List<String> missing = now.getUnsharedList().stream().filter(one -> one.startsWith(kind + " "))
                 .map(one -> one.substring(kind.length() + 1)).toList();
         if (!missing.isEmpty()) {
-            Warning.print(session, "its deployers cannot deploy with the " + kind + " " + String.join(", ", missing)
+            Warning.print(session, "the team's deployers cannot deploy with the " + kind + " "
+                    + String.join(", ", missing)
                     + "; to share it, run 'osmia team update " + name + " --" + kind + "s "
                     + Stream.concat(shared.stream(), missing.stream()).collect(Collectors.joining(",")) + "'");
         }

@@ -65,7 +65,7 @@ abstract class SlotCommand extends SessionCommand {
             print(left.isEmpty() ? "has no stale copies left"
                     : "still has stale copies on "
                             + String.join(", ", left.stream().map(NodeNames.ask(session)::get).toList())
-                            + "; delete the bind mounts there yourself, and repeat this");
+                            + "; delete the bind mounts there yourself, and run this command again");
         }
     }
 
@@ -145,8 +145,9 @@ abstract class SlotCommand extends SessionCommand {
             }
             return Optional.of((!slot.getBackupStoppedFor().isEmpty() || backup.getInconsistentVolumesCount() == 0
                     ? "was stopped during the backup"
-                    : "has a good dump, but its other files are not consistent")
-                    + ", since it could not be paused: " + backup.getUnpaused());
+                    : "kept running: the backup has a usable dump, but its other files are not consistent and may"
+                            + " be damaged")
+                    + ", since the task could not be paused: " + backup.getUnpaused());
         }
     }
 

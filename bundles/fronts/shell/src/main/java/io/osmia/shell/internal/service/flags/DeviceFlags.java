@@ -20,7 +20,7 @@ final class DeviceFlags {
 
     private static final String GPU = "gpu";
 
-    @Option(names = "--device", paramLabel = "DEVICE", description = "/dev/PATH[:TARGET][:rwm], a CDI name, or resource:KIND for reserved generic resources; replaces all but GPUs. Repeatable.")
+    @Option(names = "--device", paramLabel = "DEVICE", description = "/dev/PATH[:TARGET][:rwm], a CDI name, or resource:KIND for reserved generic resources; replaces all existing devices except GPUs. Repeatable.")
     private @Nullable List<String> devices;
 
     @Option(names = "--gpus", paramLabel = "N", description = "Reserve N of the generic resource gpu for each task, and pass them to its container.")

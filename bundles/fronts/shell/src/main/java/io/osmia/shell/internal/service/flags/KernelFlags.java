@@ -16,7 +16,7 @@ final class KernelFlags {
     @Option(names = "--read-only", arity = "0..1", paramLabel = "true|false", fallbackValue = "true", description = "Mount the root file system of the containers read-only.")
     private @Nullable Boolean readOnly;
 
-    @Option(names = "--security-opt", paramLabel = "OPTION", description = "no-new-privileges, apparmor=unconfined, seccomp=unconfined, label=disable, or label=user:NAME (also role, type, level); replaces all. Repeatable.")
+    @Option(names = "--security-opt", paramLabel = "OPTION", description = "no-new-privileges, apparmor=unconfined, seccomp=unconfined, label=disable, or label=user:NAME (also role, type, level); replaces all existing values. Repeatable.")
     private @Nullable List<String> security;
 
     @Option(names = "--isolation", paramLabel = "default|process|hyperv", description = "Isolation on Windows nodes.")

@@ -65,13 +65,13 @@ final class ListFlags {
                         "Environment from a file with KEY=VALUE in each line; --env overrides it. Repeatable.")
                 .flags("-e --env", "--env-add", "KEY[=VALUE]",
                         (words, session) -> EntryText.environment(words, session.surroundings().environment()),
-                        "Environment variable; replaces all. Without a value: the value in your environment. Repeatable.")
+                        "Environment variable; replaces all existing values. Without a value: the value in your environment. Repeatable.")
                 .remove("--env-rm", "KEY").unique());
         lists.add(new SpecList<Ulimit>(PROGRAM, "ulimit", Ulimit::getName,
                 spec -> container(spec).getUlimitsList(),
                 (spec, all, _) -> container(spec).clearUlimits().addAllUlimits(all))
                 .flags("--ulimit", "--ulimit-add", "NAME=SOFT[:HARD]", each(EntryText::ulimit),
-                        "Ulimit; replaces all. Repeatable.")
+                        "Ulimit; replaces all existing values. Repeatable.")
                 .remove("--ulimit-rm", "NAME"));
     }
 
@@ -80,17 +80,17 @@ final class ListFlags {
                 spec -> container(spec).getGroupsList(),
                 (spec, all, _) -> container(spec).clearGroups().addAllGroups(all))
                 .flags("--group", "--group-add", "GROUP", (words, _) -> words,
-                        "Supplementary group; replaces all. Repeatable.")
+                        "Supplementary group; replaces all existing values. Repeatable.")
                 .remove("--group-rm", "GROUP").clearable());
         lists.add(pairs("sysctl", ContainerSpec.Builder::getSysctlsMap,
                 (container, all) -> container.clearSysctls().putAllSysctls(all))
                 .flags("--sysctl", "--sysctl-add", "KEY=VALUE", EntryText.pairs("sysctl"),
-                        "Kernel parameter; replaces all. Repeatable.")
+                        "Kernel parameter; replaces all existing values. Repeatable.")
                 .removeFirst("--sysctl-rm", "KEY", EntryText::removePair));
         lists.add(pairs("container label", ContainerSpec.Builder::getLabelsMap,
                 (container, all) -> container.clearLabels().putAllLabels(all))
                 .flags("--container-label", "--container-label-add", "KEY=VALUE", EntryText.pairs("container label"),
-                        "Label of the containers; replaces all. Repeatable.")
+                        "Label of the containers; replaces all existing values. Repeatable.")
                 .removeFirst("--container-label-rm", "KEY", EntryText::removePair)
                 // Flags of their own set the labels for host access, so users do not expect to repeat them.
                 .keeping((label, _) -> ServiceSettings.TABLE.named(label.getKey()).filter(Setting::ofContainer)
@@ -117,7 +117,7 @@ final class ListFlags {
                 (spec, all, _) -> container(spec).clearSecrets().addAllSecrets(all))
                 .flags("--secret", "--secret-add --add-secret", "SECRET",
                         (words, session) -> FileReferenceText.secrets(words, session.client()),
-                        "Secret as a file in /run/secrets; replaces all. Repeatable. With another name, owner or mode:",
+                        "Secret as a file in /run/secrets; replaces all existing values. Repeatable. With another name, owner or mode:",
                         "  source=SECRET,target=FILE,uid=0,gid=0,mode=0444")
                 .removeFirst("--secret-rm --rm-secret", "SECRET",
                         (all, word, _) -> all
@@ -127,7 +127,7 @@ final class ListFlags {
                 (spec, all, _) -> container(spec).clearConfigs().addAllConfigs(all))
                 .flags("--config", "--config-add --add-config", "CONFIG",
                         (words, session) -> FileReferenceText.configs(words, session.client()),
-                        "Config as a file in /; replaces all. Repeatable. Written like --secret.")
+                        "Config as a file in /; replaces all existing values. Repeatable. Written like --secret.")
                 .removeFirst("--config-rm --rm-config", "CONFIG",
                         (all, word, _) -> all
                                 .removeIf(one -> List.of(one.getConfigName(), one.getConfigId()).contains(word))));
@@ -139,13 +139,13 @@ final class ListFlags {
                 (spec, all, _) -> spec.getTaskBuilder().clearNetworks().addAllNetworks(all))
                 .flags("--network", "--network-add", "NETWORK",
                         (words, session) -> NetworkText.parse(words, session.client()),
-                        "Network of the tasks, or host or bridge; replaces all. Repeatable. With aliases or a fixed address:",
+                        "Network of the tasks, or host or bridge; replaces all existing values. Repeatable. With aliases or a fixed address:",
                         "  name=NETWORK,alias=NAME,ip=ADDRESS")
                 .removeFirst("--network-rm", "NETWORK", EndpointFlags::removeNetwork).unique());
         lists.add(new SpecList<>(ENDPOINT, "port", EndpointFlags::key, EndpointFlags::ports, EndpointFlags::setPorts)
                 .flags("-p --publish", "--publish-add", "[PORT:]TARGET",
                         (words, _) -> words.stream().flatMap(PortText::parse).toList(),
-                        "Publish a port on every node, such as 8080:80, 53:53/udp, 8000-8009:8000-8009 or 127.0.0.1:8080:80; replaces all. Repeatable. Only on the nodes that run a task:",
+                        "Publish a port on every node, such as 8080:80, 53:53/udp, 8000-8009:8000-8009 or 127.0.0.1:8080:80; replaces all existing values. Repeatable. Only on the nodes that run a task:",
                         "  published=8080,target=80,mode=host")
                 .flags("--ports", "", "NAME:TARGET[:PORT]", each(text -> new Binding(PortText.named(text), List.of())),
                         "Like --publish with mode=host, in the syntax of swarmctl.")
@@ -156,20 +156,20 @@ final class ListFlags {
         lists.add(dns("name server", DNSConfig::getNameserversList,
                 (dns, all) -> dns.clearNameservers().addAllNameservers(all))
                 .flags("--dns", "--dns-add", "ADDRESS", (words, _) -> words,
-                        "DNS server for names outside the cluster; replaces all. Repeatable. Default: those of the node.")
+                        "DNS server for names outside the cluster; replaces all existing values. Repeatable. Default: those of the node.")
                 .remove("--dns-rm", "ADDRESS"));
         lists.add(dns("search domain", DNSConfig::getSearchList, (dns, all) -> dns.clearSearch().addAllSearch(all))
                 .flags("--dns-search", "--dns-search-add", "DOMAIN", (words, _) -> words,
-                        "Search domain; replaces all. Repeatable. Default: those of the node.")
+                        "Search domain; replaces all existing values. Repeatable. Default: those of the node.")
                 .remove("--dns-search-rm", "DOMAIN"));
         lists.add(dns("DNS option", DNSConfig::getOptionsList, (dns, all) -> dns.clearOptions().addAllOptions(all))
                 .flags("--dns-option", "--dns-option-add", "OPTION", (words, _) -> words,
-                        "Option of resolv.conf, such as ndots:2; replaces all. Repeatable.")
+                        "Option of resolv.conf, such as ndots:2; replaces all existing values. Repeatable.")
                 .remove("--dns-option-rm", "OPTION"));
         lists.add(new SpecList<String>(NAMES, "host", word -> word,
                 spec -> container(spec).getHostsList(), (spec, all, _) -> container(spec).clearHosts().addAllHosts(all))
                 .flags(HostEntry.FLAG, "--host-add", "NAME:ADDRESS", each(HostEntry::line),
-                        "Entry of /etc/hosts; replaces all. Repeatable. --host with such a value is the same.")
+                        "Entry of /etc/hosts; replaces all existing values. Repeatable. --host with such a value is the same.")
                 .removeFirst("--host-rm", "NAME[:ADDRESS]", (all, word, _) -> HostEntry.remove(all, word)).clearable());
     }
 
@@ -181,7 +181,7 @@ final class ListFlags {
                             role.getValue()));
                 })
                 .flags("--role", "--role-add", "NAME=PROBE", EntryText.pairs("role"),
-                        "The name NAME.SERVICE resolves to the tasks that pass this probe, as in primary=http://:8008/primary; replaces all. Repeatable.")
+                        "The name NAME.SERVICE resolves to the tasks that pass this probe, as in primary=http://:8008/primary; replaces all existing values. Repeatable.")
                 .remove("--role-rm", "NAME").clearable());
     }
 
@@ -204,14 +204,14 @@ final class ListFlags {
                 spec -> placement(spec).getConstraintsList(),
                 (spec, all, _) -> placement(spec).clearConstraints().addAllConstraints(all))
                 .flags("--constraint", "--constraint-add", "EXPRESSION", (words, _) -> words,
-                        "Placement constraint, such as node.role==manager; replaces all. Repeatable.")
+                        "Placement constraint, such as node.role==manager; replaces all existing values. Repeatable.")
                 .remove("--constraint-rm", "EXPRESSION",
                         (all, word, _) -> all.removeIf(one -> withoutBlanks(one).equals(withoutBlanks(word)))));
         lists.add(new SpecList<PlacementPreference>(PLACEMENT, "placement preference", PlacementFlags::text,
                 spec -> placement(spec).getPreferencesList(),
                 (spec, all, _) -> placement(spec).clearPreferences().addAllPreferences(all))
                 .flags("--placement-pref", "--placement-pref-add", "spread=LABEL", each(PlacementFlags::preference),
-                        "Placement preference, such as spread=node.labels.zone to spread tasks evenly over zones; replaces all. Repeatable.")
+                        "Placement preference, such as spread=node.labels.zone to spread tasks evenly over zones; replaces all existing values. Repeatable.")
                 .remove("--placement-pref-rm", "spread=LABEL"));
     }
 

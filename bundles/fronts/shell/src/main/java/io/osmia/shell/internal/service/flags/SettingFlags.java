@@ -51,7 +51,7 @@ final class SettingFlags {
         String usual = Objects.requireNonNullElse(setting.defaultText(), "");
         return setting.sentence()
                 + (setting.type().words().isEmpty() ? " Example: '" + setting.example() + "'." : "")
-                + (setting.flag().kind() == Kind.REPEATED ? " Repeatable; replaces all." : "")
+                + (setting.flag().kind() == Kind.REPEATED ? " Repeatable; replaces all existing values." : "")
                 + (usual.isEmpty() ? " An empty value removes it." : " Default: " + usual + ".");
     }
 
