@@ -55,7 +55,7 @@ final class Leave {
             stop(running.get());
         } else if (force) {
             IDENTITY.forEach(this::remove);
-            out.println("its tasks were not stopped: its processes and containers may still run");
+            out.println("the node's tasks were not stopped: their processes and containers may still run");
         } else {
             throw new UsageException(
                     "no node runs on " + stateDir

@@ -80,7 +80,7 @@ public final class AgeKey {
             return new AgeKey(new X25519KeyFactory()
                     .translateKey(new SecretKeySpec(text.getBytes(StandardCharsets.US_ASCII), "X25519")).toString());
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("the key cannot be used", e);
+            throw new IllegalArgumentException("the age key is not a valid private key; create one with age-keygen", e);
         }
     }
 

@@ -65,7 +65,7 @@ public final class GenericResources {
     private static GenericResource number(String kind, String digits) {
         long number = Long.parseLong(digits);
         if (number < 0) {
-            throw new IllegalArgumentException(kind + " cannot be there " + number + " times");
+            throw new IllegalArgumentException(kind + " needs a count of 0 or more, not " + number);
         }
         GenericResource.Builder resource = GenericResource.newBuilder();
         resource.getDiscreteResourceSpecBuilder().setKind(kind).setValue(number);

@@ -24,7 +24,7 @@ class GenericResourcesTest {
         "apple=red,apple=3; apple takes one number or several names, not [red, 3]",
         "apple=3,apple=4; apple takes one number or several names, not [3, 4]",
         "apple=red,apple=red; apple has a name twice: [red, red]",
-        "apple=-1; apple cannot be there -1 times",
+        "apple=-1; apple needs a count of 0 or more, not -1",
         "apple; 'apple' is not KIND=NUMBER or KIND=NAME",
         "=3; '=3' is not KIND=NUMBER or KIND=NAME",
         "apple=; 'apple=' is not KIND=NUMBER or KIND=NAME",

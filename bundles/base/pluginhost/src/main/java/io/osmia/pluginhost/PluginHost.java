@@ -182,7 +182,7 @@ public final class PluginHost<T> implements AutoCloseable {
 
     private static <P, R> R attempt(Attempts attempts, InstalledPlugin<P> plugin, Call<P, R> call) {
         return attempts.run(tracker -> tracker.ask(plugin,
-                () -> Objects.requireNonNull(call.on(plugin.plugin()), "it answers null")));
+                () -> Objects.requireNonNull(call.on(plugin.plugin()), "the plugin returned null")));
     }
 
     /** The count of faults, for calls that the owner makes by itself. */

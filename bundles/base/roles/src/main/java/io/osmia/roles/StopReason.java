@@ -38,7 +38,8 @@ public enum StopReason {
             }
             return of(rows, Files.readString(Path.of("/proc/self/cgroup")));
         } catch (IOException e) {
-            LoggerFactory.getLogger(StopReason.class).warn("node: cannot ask systemd why it stops: {}", e.getMessage());
+            LoggerFactory.getLogger(StopReason.class).warn("node: cannot ask systemd whether this stop is a restart or"
+                    + " a shutdown, and treats it as a plain stop: {}", e.getMessage());
             return OTHER;
         }
     }

@@ -18,7 +18,7 @@ final class Budget {
     void characters(int at, int count) {
         left -= count;
         if (left < 0) {
-            throw new Fault(at, "the template is too expensive to evaluate");
+            throw new Fault(at, "the template takes too many steps to evaluate; use fewer loops or shorter texts");
         }
     }
 }

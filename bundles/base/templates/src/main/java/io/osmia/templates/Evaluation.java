@@ -122,7 +122,7 @@ final class Evaluation {
         Object found = switch (value) {
             case Fields fields -> fields.byName().get(name);
             case Map<?, ?> map -> map.get(name);
-            default -> throw new Fault(at, "a value without fields has no such field", name);
+            default -> throw new Fault(at, "the value before the dot has no fields", name);
         };
         if (found == null) {
             throw new Fault(at, value instanceof Map ? "there is no entry with this key" : "there is no such field",

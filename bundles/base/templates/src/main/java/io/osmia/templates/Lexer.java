@@ -118,7 +118,7 @@ final class Lexer {
             }
             at = skipSpace(at, text.length());
             if (at >= text.length()) {
-                throw new Fault(opening, "an action is not closed");
+                throw new Fault(opening, "this {{ has no closing }}");
             }
             // The last space may belong to a trim marker.
             if (at > before && text.startsWith("-" + CLOSING, at)) {
@@ -159,7 +159,7 @@ final class Lexer {
                 add(Type.DOT, ".", start, spaced);
             }
         } else if (first != '$') {
-            throw new Fault(start, "this character has no meaning in an action", text.substring(start, start + 1));
+            throw new Fault(start, "this character is not allowed between {{ and }}", text.substring(start, start + 1));
         } else if (!matches(NAME, Type.VARIABLE, "$", spaced)) {
             add(Type.VARIABLE, "$", start, spaced);
         }

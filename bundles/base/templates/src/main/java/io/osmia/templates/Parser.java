@@ -37,7 +37,7 @@ final class Parser {
         List<Statement> statements = parser.statements();
         Token last = parser.peek();
         if (last.type() != Type.END) {
-            throw new Fault(last.at(), "this keyword is outside of any block", last.text());
+            throw new Fault(last.at(), "this keyword has no matching if, with or range", last.text());
         }
         return statements;
     }
@@ -90,7 +90,7 @@ final class Parser {
         Token first = peek();
         if (first.type() == Type.WORD) {
             if (NOT_SUPPORTED.contains(first.text())) {
-                throw new Fault(first.at(), "this action is not supported", first.text());
+                throw new Fault(first.at(), "this keyword of Go templates is not supported", first.text());
             }
             for (Kind kind : Kind.values()) {
                 if (first.text().equals(word(kind))) {
@@ -140,7 +140,7 @@ final class Parser {
             otherwise = statements();
         }
         if (!accept(Type.WORD, "end")) {
-            throw new Fault(opening.at(), "this block has no end", opening.text());
+            throw new Fault(opening.at(), "this block has no closing {{end}}", opening.text());
         }
         close();
         depth--;

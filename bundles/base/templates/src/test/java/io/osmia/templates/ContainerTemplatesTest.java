@@ -109,7 +109,7 @@ class ContainerTemplatesTest {
     void theFieldsOfASpecShareTheLimitForWork() throws Exception {
         String template = "{{range 300000}}{{end}}";
         assertThat(expand(variables(1, template)).getEnv(0)).isEqualTo("V0=");
-        assertThatThrownBy(() -> expand(variables(2, template))).hasMessageContaining("too expensive to evaluate");
+        assertThatThrownBy(() -> expand(variables(2, template))).hasMessageContaining("too many steps to evaluate");
     }
 
     @Test

@@ -96,10 +96,10 @@ class TemplateTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '~', quoteCharacter = '^', value = {
-        "a{{ ~ 2: an action is not closed",
-        "{{.Service.Name} ~ 16: this character has no meaning in an action: }",
-        "{{if true}}a ~ 3: this block has no end: if",
-        "a{{end}} ~ 4: this keyword is outside of any block: end",
+        "a{{ ~ 2: this {{ has no closing }}",
+        "{{.Service.Name} ~ 16: this character is not allowed between {{ and }}: }",
+        "{{if true}}a ~ 3: this block has no closing {{end}}: if",
+        "a{{end}} ~ 4: this keyword has no matching if, with or range: end",
         "{{}} ~ 3: a value is missing here",
         "{{(print 1}} ~ 3: this parenthesis is not closed",
         "{{\"a}} ~ 3: a string is not closed",
@@ -108,7 +108,7 @@ class TemplateTest {
         "{{'ab'}} ~ 3: single quotes hold one character; a string needs double quotes",
         "{{.Service.Name 1}} ~ 3: only a function takes arguments: .Service",
         "{{/* a}} ~ 1: a comment is not closed",
-        "{{define `a`}}{{end}} ~ 3: this action is not supported: define",
+        "{{define `a`}}{{end}} ~ 3: this keyword of Go templates is not supported: define",
         "{{99999999999999999999}} ~ 3: this is not a number of 64 bits: 99999999999999999999"
     })
     void syntaxErrorsHaveAPosition(String text, String message) {
@@ -120,7 +120,7 @@ class TemplateTest {
         "{{.Sevice.Name}} ~ 3: there is no such field: Sevice",
         "{{if false}}{{.Service.ID}}{{end}} ~ 15: there is no such field: ID",
         "{{with .Service}}{{.ID}}{{end}} ~ 20: there is no such field: ID",
-        "{{.Service.Name.x}} ~ 3: a value without fields has no such field: x",
+        "{{.Service.Name.x}} ~ 3: the value before the dot has no fields: x",
         "{{hostname}} ~ 3: there is no such function: hostname",
         "{{len 1 2}} ~ 3: wrong number of arguments for this function: len",
         "{{if true}}{{$x := 1}}{{end}}{{$x}} ~ 32: this variable is not declared: $x"
@@ -210,6 +210,6 @@ class TemplateTest {
     @Test
     void aValueThatPrintfReadsManyTimesCountsAsWork() {
         assertThatThrownBy(() -> expand("{{printf `" + "%.0[1]s".repeat(5000) + "` `" + "a".repeat(50_000) + "`}}"))
-                .hasMessageContaining("too expensive to evaluate");
+                .hasMessageContaining("too many steps to evaluate");
     }
 }

@@ -62,8 +62,8 @@ public record RouteMiddleware(String address, String name) {
         }
         options.forEach((key, value) -> {
             if (!OPTION.matcher(key + "\n" + value).matches()) {
-                throw new IllegalArgumentException("routes do not know the option or the value of " + prefix + key
-                        + "; correct it, or let Traefik read it as " + name + "@swarm");
+                throw new IllegalArgumentException("routes do not support the option or the value in the label "
+                        + prefix + key + "; correct it, or let Traefik read it as " + name + "@swarm");
             }
         });
         return options;

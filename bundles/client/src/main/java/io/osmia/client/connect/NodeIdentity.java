@@ -48,7 +48,7 @@ record NodeIdentity(PrivateKey key, List<X509Certificate> chain, List<X509Certif
                     .map(X509Certificate.class::cast)
                     .toList();
             if (found.isEmpty()) {
-                throw unusable(file, "there is none in it");
+                throw unusable(file, "it contains no certificate");
             }
             return found;
         } catch (IOException e) {

@@ -64,7 +64,7 @@ final class RemoteConnector {
         SslContext tls = context(SslContextBuilder.forClient().trustManager(NodeIdentity.certificates(root)));
         return connectToOne(address(address), tls)
                 .orElseThrow(() -> new NotReachableException(
-                        "no manager at " + address + " has a certificate of the root in " + root
+                        "no manager at " + address + " has a certificate from the root CA in " + root
                                 + "; check whether it is running, and whether the root was rotated"));
     }
 

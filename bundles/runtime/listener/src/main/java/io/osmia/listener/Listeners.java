@@ -152,7 +152,7 @@ final class Listeners {
         try {
             addresses.write(remote, socket.toString());
         } catch (IOException e) {
-            LOG.warn("the file addresses in the state directory cannot be written, the node runs without: {}",
+            LOG.warn("cannot write the file 'addresses' in the state directory; the node runs without that file: {}",
                     e.toString());
             addresses.remove();
         }
@@ -266,7 +266,8 @@ final class Listeners {
             socket.remove();
             addresses.remove();
         } catch (IOException e) {
-            LOG.warn("the control socket {} or the file addresses cannot be removed: {}", socket, e.getMessage());
+            LOG.warn("cannot remove the control socket {} or the file 'addresses' in the state directory: {}",
+                    socket, e.getMessage());
         }
     }
 }

@@ -62,12 +62,12 @@ class AuthorizationTableTest {
     private static final String FORWARDER =
             "Permission denied: unauthorized forwarder role: rpc error: code = PermissionDenied desc = ";
     private static final String EXPIRED = "Permission denied: the certificate of node othermanager0000000000000 has"
-            + " expired: it can be renewed, and nothing else";
+            + " expired; all requests except its renewal are refused";
     private static final String LIST_NODES = "docker.swarmkit.v1.Control/ListNodes";
     private static final String NO_CERTIFICATE = "no client certificates in request";
     private static final String DEMOTED =
-            "Permission denied: node demoted was demoted: its certificate still says manager,"
-                    + " the cluster has it as a worker";
+            "Permission denied: node demoted was demoted to a worker, so its manager certificate is refused;"
+                    + " send the request from a manager";
     private static final String WORKER = Credentials.WORKER_NAME;
     private static final String MANAGER = Credentials.MANAGER_NAME;
     private static final String CLUSTER = ListenerFixture.CLUSTER;

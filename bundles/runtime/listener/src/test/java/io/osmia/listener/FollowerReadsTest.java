@@ -67,7 +67,7 @@ class FollowerReadsTest extends TwoManagers {
         assertThatThrownBy(() -> control(follower.plain("localhost")).createSecret(secret("a")))
                 .hasMessageStartingWith("UNAVAILABLE: the leader has answered Control.CreateSecret, but this manager"
                         + " has not caught up to version 1 of the store")
-                .hasMessageEndingWith("look before trying again");
+                .hasMessageEndingWith("check the current state before you repeat the request");
     }
 
     @Test

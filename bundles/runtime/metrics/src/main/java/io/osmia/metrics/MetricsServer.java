@@ -65,10 +65,10 @@ final class MetricsServer implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         try (exchange) {
             if (!exchange.getRequestURI().getPath().equals(PATH)) {
-                send(exchange, NOT_FOUND, PLAIN, text("there is only " + PATH));
+                send(exchange, NOT_FOUND, PLAIN, text("not found; the metrics are at " + PATH));
             } else if (!exchange.getRequestMethod().equals("GET")) {
                 exchange.getResponseHeaders().set("Allow", "GET");
-                send(exchange, METHOD_NOT_ALLOWED, PLAIN, text("there is only GET"));
+                send(exchange, METHOD_NOT_ALLOWED, PLAIN, text("method not allowed; use GET"));
             } else {
                 ByteArrayOutputStream body = new ByteArrayOutputStream();
                 format.write(body, metrics.get(), EscapingScheme.DEFAULT);

@@ -80,7 +80,8 @@ public final class Ticker implements AutoCloseable {
             }
             // A failed gRPC call is logged only when it keeps failing, since single calls fail at each change of leader.
             if (failures.add(e) == (e instanceof StatusRuntimeException ? LoopFailures.LASTING : 1)) {
-                LoggerFactory.getLogger(Ticker.class).error("{}: failed, tries again", name, e);
+                LoggerFactory.getLogger(Ticker.class).error("the periodic job {} has failed, and runs again at its"
+                        + " next interval", name, e);
             }
         }
     }

@@ -282,7 +282,7 @@ public final class Authorization implements ServerInterceptor {
 
     private static String former(Caller caller) {
         return "Permission denied: node " + caller.nodeId()
-                + " was demoted: its certificate still says manager, the cluster has it as a worker";
+                + " was demoted to a worker, so its manager certificate is refused; send the request from a manager";
     }
 
     /** Names both times when the certificate is not valid yet, because a clock may be wrong. */
@@ -293,8 +293,9 @@ public final class Authorization implements ServerInterceptor {
         return certificate != null && isEarly(certificate, now)
                 ? which + " is not valid before " + certificate.getNotBefore().toInstant() + ", and it is currently "
                         + now.truncatedTo(ChronoUnit.SECONDS)
-                        + " at the manager: check the clocks of both machines. Until then it can be renewed, and nothing else"
-                : which + " has expired: it can be renewed, and nothing else";
+                        + " at the manager: check the clocks of both machines. Until then all requests except its"
+                        + " renewal are refused"
+                : which + " has expired; all requests except its renewal are refused";
     }
 
     /** Formats a list as Go prints it. */

@@ -130,7 +130,7 @@ public record CallLimits(Function<Attributes, Rank> ranks, Quotas quotas) implem
                 }
             } catch (MemoryRefusal refusal) {
                 end(refusal.getStatus().withDescription(
-                        "the answer was dropped; a change, if the call was one, has been made: " + refusal.reason()));
+                        "the request was carried out, but its answer was dropped: " + refusal.reason()));
             }
         }
 

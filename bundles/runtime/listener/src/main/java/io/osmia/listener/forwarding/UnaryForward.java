@@ -154,7 +154,7 @@ final class UnaryForward extends ServerCall.Listener<byte[]> {
     private Status behind(long version, String reason) {
         return Status.UNAVAILABLE.withDescription("the leader has answered " + KnownService.shortName(method)
                 + ", but this manager has not caught up to version " + version + " of the store: " + reason
-                + "; look before trying again");
+                + "; check the current state before you repeat the request");
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class LinearizableReads {
         } catch (ExecutionException e) {
             throw unavailable(String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage()));
         } catch (TimeoutException e) {
-            throw unavailable("no leader confirmed its commit point in time");
+            throw unavailable("no leader confirmed in time that this manager's state is current");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw unavailable("this manager stops");

@@ -53,8 +53,9 @@ final class CloneGuard {
     private void hold() {
         holding = true;
         LOG.warn(
-                "node: this is a clone of manager {}, and does not start; switch it off. If the original is lost, follow"
-                        + " 'osmia status' on another manager; without one, start this node with --force-new-cluster",
+                "node: this is a clone of manager {}, and does not start; switch this machine off."
+                        + " If the original is lost, follow 'osmia status' on another manager;"
+                        + " without one, start this node with --force-new-cluster",
                 nodeId);
         List<Remotes.Remote> known = remotes.all();
         if (known.stream().allMatch(remote -> remote.nodeId().equals(nodeId))) {

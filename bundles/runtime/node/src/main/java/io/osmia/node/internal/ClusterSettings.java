@@ -165,7 +165,8 @@ public final class ClusterSettings implements PluginConfiguration, Configuration
         delivered.drainPermits();
         admin.getConfiguration(MARKER, "?").update(new Hashtable<>());
         if (!delivered.tryAcquire(10, TimeUnit.SECONDS)) {
-            LOG.warn("settings: a plugin has not taken its new settings within 10 s");
+            LOG.warn("settings: a plugin has not applied its new settings within 10 s, and may still use the"
+                    + " previous ones");
         }
     }
 

@@ -144,7 +144,8 @@ final class ManagerRuntime implements AutoCloseable {
         } catch (StoreException refused) {
             if (migratingTerm.isEmpty()) {
                 LOG.warn(
-                        "node: cannot convert the state of an earlier release yet, and takes no changes until then: {}",
+                        "node: cannot convert the cluster state of an earlier release yet; this leader refuses changes"
+                                + " until it can: {}",
                         refused.getMessage());
             }
             migratingTerm = OptionalLong.of(term);

@@ -76,7 +76,8 @@ public final class NodeLifecycle {
             thread.interrupt();
         }
         if (!thread.join(STOP_BOUND)) {
-            LOG.warn("node: has not stopped after {} s, and is abandoned", STOP_BOUND.toSeconds());
+            LOG.warn("node: has not stopped within {} s; the shutdown continues without waiting for it",
+                    STOP_BOUND.toSeconds());
         }
     }
 
@@ -91,7 +92,8 @@ public final class NodeLifecycle {
         } else if (reason == StopReason.RESTART && !settings.isOn(STOP_TASKS_ON_EXIT)
                 && !workloads.announceRestart(RESTART_BOUND)) {
             LOG.warn(
-                    "node: no leader has confirmed the time for this restart; a slow start may cost the node its tasks");
+                    "node: could not announce this restart to the leader; if the node is slow to start, its tasks may"
+                            + " be rescheduled");
         }
     }
 
@@ -104,7 +106,7 @@ public final class NodeLifecycle {
         } else if (workloads.stopAll(TASKS_BOUND)) {
             LOG.info("node: stops, its {} tasks have ended", running);
         } else {
-            LOG.warn("node: stops, and {} tasks still run", workloads.running());
+            LOG.warn("node: stops, but {} of its tasks did not stop in time and keep running", workloads.running());
         }
     }
 
@@ -112,7 +114,8 @@ public final class NodeLifecycle {
         if (workloads.leave(TASKS_BOUND)) {
             LOG.info("node: leaves the cluster, its tasks are gone");
         } else {
-            LOG.warn("node: leaves the cluster, and {} tasks still run", workloads.running());
+            LOG.warn("node: leaves the cluster, but {} of its tasks did not stop in time; stop them on this machine"
+                    + " yourself", workloads.running());
         }
     }
 

@@ -336,7 +336,8 @@ final class NodeLoop implements AutoCloseable {
                 LOG.info("node: trusts a new root");
             }
         } catch (CaException e) {
-            LOG.warn("node: the managers' new root is not trusted: {}", e.getMessage());
+            LOG.warn("node: cannot accept the new root CA certificate from the managers, and keeps the previous"
+                    + " one: {}", e.getMessage());
         }
     }
 

@@ -116,7 +116,8 @@ final class NodeStart {
         try {
             new KnownManagers(stateDir).write(managers.all());
         } catch (IOException e) {
-            LOG.warn("node: cannot store the list of known managers: {}", e.toString());
+            LOG.warn("node: cannot store the list of known managers, so its next start may use outdated addresses: {}",
+                    e.toString());
         }
     }
 
@@ -275,7 +276,8 @@ final class NodeStart {
         try {
             keys.fetch();
         } catch (CaException e) {
-            LOG.warn("node: log key {} is missing here: {}", version, e.getMessage());
+            LOG.warn("node: cannot fetch version {} of the key that encrypts the Raft log: {}",
+                    version, e.getMessage());
         }
     }
 
@@ -311,7 +313,8 @@ final class NodeStart {
         Stream.concat(Stream.ofNullable(Files.isSymbolicLink(folder.toPath()) ? null : folder.listFiles())
                 .flatMap(Stream::of), Stream.of(folder, stateDir.resolve(BackupFile.KEY).toFile()))
                 .filter(file -> file.exists() && !file.delete())
-                .forEach(file -> LOG.warn("node: cannot delete {}, which a worker should not have", file));
+                .forEach(file -> LOG.warn("node: cannot delete {}; delete it yourself, because a worker must not keep"
+                        + " the cluster's backups or their key", file));
     }
 
     /** Deletes all raft data of this node. */

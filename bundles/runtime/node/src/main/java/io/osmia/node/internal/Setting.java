@@ -23,7 +23,7 @@ record Setting(Path file, int line, String key, String text, String source) {
 
     /** A warning that quotes or a comment have become part of the value. */
     String doubt() {
-        return file + ": " + key + " is all of '" + text + "' (line " + line
+        return file + ": " + key + " has the value '" + text + "' (line " + line
                 + "); leave quotes out, and give a comment a line of its own";
     }
 }

@@ -129,7 +129,8 @@ class ComponentConfigurationTest {
         ComponentConfiguration values = values("# on\nenabeld = true\n");
 
         assertThat(values.hints()).singleElement().asString()
-                .startsWith(file + ": there is no setting 'enabeld' (line 2), but enabled, host, log.max.bytes")
+                .startsWith(file + ": there is no setting 'enabeld' (line 2); valid settings: enabled, host,"
+                        + " log.max.bytes")
                 .doesNotContain("settings.fault");
         assertThat(values.faults()).isEmpty();
     }
@@ -162,7 +163,7 @@ class ComponentConfigurationTest {
 
         assertThat(values.properties().get("host")).isEqualTo("unix:///a,b # the second");
         assertThat(values.hints()).singleElement().asString()
-                .startsWith(file + ": host is all of 'unix:///a,b # the second' (line 1)");
+                .startsWith(file + ": host has the value 'unix:///a,b # the second' (line 1)");
     }
 
     @Test

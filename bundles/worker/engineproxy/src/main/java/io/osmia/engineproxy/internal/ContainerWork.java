@@ -144,7 +144,8 @@ final class ContainerWork {
             releases.remove(released);
             released.complete(true);
             if (ContainerTasks.isRefusal(outcome)) {
-                LOG.warn("container task {} keeps its networks: {}", taskId, outcome.getMessage());
+                LOG.warn("cannot disconnect the container of task {} from its networks: {}",
+                        taskId, outcome.getMessage());
             }
             then.run();
         });

@@ -60,7 +60,8 @@ final class RequestGate {
     static Admitted admit(NodeEngine.Current node, String nodeName, EngineRequest request, Rights rights)
             throws StatusException, NoSuchObjectException, IOException {
         EngineRoute route = EngineRoute.of(request).orElseThrow(() -> refusal(Status.UNIMPLEMENTED,
-                nodeName + " does not pass this route to its engine; use the engine on that machine"));
+                nodeName + " does not forward this Docker API request to its engine; run the command against the"
+                        + " engine on that machine"));
         if (rights != Rights.ALL && !route.has(Trait.READ)) {
             throw refusal(Status.PERMISSION_DENIED, route.name() + " needs an operator, and the method Engines.Send");
         }
@@ -192,7 +193,7 @@ final class RequestGate {
     private void commit() throws StatusException, NoSuchObjectException, IOException {
         List<String> containers = parameters("container").toList();
         if (containers.size() != 1) {
-            throw new IllegalArgumentException("a commit needs the parameter container once");
+            throw new IllegalArgumentException("a commit needs exactly one query parameter 'container'");
         }
         subject(containers.getFirst());
         request.addQuery(pair("changes", "LABEL " + EngineLabels.CONTAINER + "=\"\""));

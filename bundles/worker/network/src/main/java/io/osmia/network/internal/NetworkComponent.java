@@ -281,8 +281,8 @@ public final class NetworkComponent implements TaskNetworks, ManagerLink, LocalA
             Thread.sleep(PAUSE);
         }
         if (drainTimeout.isPositive()) {
-            LOG.warn("networks: task {} is stopped although not all nodes have confirmed its withdrawal within {} s;"
-                    + " see drain.timeout in io.osmia.network.cfg", taskId, drainTimeout.toSeconds());
+            LOG.warn("networks: task {} is stopped although not all nodes have removed it from load balancing"
+                    + " within {} s; see drain.timeout in io.osmia.network.cfg", taskId, drainTimeout.toSeconds());
         }
         return StopDelay.USUAL;
     }

@@ -217,7 +217,8 @@ final class TaskConnector implements AutoCloseable {
         try {
             RunningTime.get(loop.leave(), TIMEOUT);
         } catch (TimeoutException | ExecutionException e) {
-            LOG.warn("networks: not all interfaces and rules are removed: {}", e.toString());
+            LOG.warn("networks: this node leaves its cluster, but some of its network interfaces and firewall rules"
+                    + " may remain: {}", e.toString());
         }
     }
 

@@ -174,8 +174,8 @@ final class Containers {
     private Engine.Answer heavily(Verb verb) throws EngineException, InterruptedException {
         if (!heavy.tryAcquire(engine.settings().work().toMillis(), TimeUnit.MILLISECONDS)) {
             throw EngineException.refused(503, "the " + engine.settings().parallel()
-                    + " containers before it are not made or started within " + engine.settings().work().toSeconds()
-                    + " s");
+                    + " containers ahead of this one were not created or started within "
+                    + engine.settings().work().toSeconds() + " s");
         }
         try {
             return verb.run();

@@ -199,7 +199,8 @@ final class Cgroups {
             try {
                 limit(taskId, limits, pids);
             } catch (IOException e) {
-                LOG.warn("task {}: cannot set its limits again: {}", taskId, e.toString());
+                LOG.warn("task {}: cannot restore its resource limits, so it may run without them: {}",
+                        taskId, e.toString());
             }
         }
     }

@@ -68,7 +68,8 @@ final class OutputLimit implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            LOG.warn("the output of processes is not limited now: {}", e.toString());
+            LOG.warn("cannot trim the log files of process tasks, so they may grow beyond log.max.bytes; trying"
+                    + " again: {}", e.toString());
         }
     }
 
@@ -90,7 +91,8 @@ final class OutputLimit implements AutoCloseable {
         } catch (NoSuchFileException e) {
             LOG.debug("task {} is being removed", taskId);
         } catch (IOException e) {
-            LOG.warn("task {}: its output is not limited now: {}", taskId, e.toString());
+            LOG.warn("task {}: cannot trim its log file, so it may grow beyond log.max.bytes; trying again: {}",
+                    taskId, e.toString());
         }
     }
 

@@ -67,7 +67,8 @@ record ProcessSpec(
             throw refused("no command");
         }
         if (argv.getFirst().contains("=")) {
-            throw refused("command '" + argv.getFirst() + "' has a '=' in its name; start it through another name");
+            throw refused("command '" + argv.getFirst() + "' has a '=' in its name; rename the program, or start it"
+                    + " through a symbolic link");
         }
         for (String word : argv) {
             passable(word, "command");

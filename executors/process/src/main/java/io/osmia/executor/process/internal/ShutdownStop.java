@@ -47,7 +47,8 @@ final class ShutdownStop {
                         cgroups.groups(taskId).stream().map(Path::toString).findFirst().orElse("")));
             }
         } catch (IOException e) {
-            LOG.warn("task {}: cannot record its stop signal for a shutdown: {}", taskId, e.toString());
+            LOG.warn("task {}: cannot record its stop signal, so it may not stop gracefully when the machine shuts"
+                    + " down: {}", taskId, e.toString());
         }
         if (unitRequested.compareAndSet(false, true)) {
             TransientUnits systemd = units;

@@ -70,7 +70,8 @@ final class TaskScope implements AutoCloseable {
             }
             return !closed;
         } catch (IOException e) {
-            LOG.warn("processes: cannot use {}, so a task starts outside of it: {}", units.scope(), e.getMessage());
+            LOG.warn("processes: cannot use the systemd scope {}, so a task starts outside of that scope: {}",
+                    units.scope(), e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -114,8 +114,8 @@ class ServiceRulesTest {
                 arguments("template", container(c -> c.setHostname("{{.Node.Hostname}}-{{slice .Task.ID 0 8}}")),
                         PASSES),
                 arguments("template without an end", container(c -> c.clearImage().addEnv("A=1").addEnv("B={{.Task")),
-                        "INVALID_ARGUMENT: expanding env failed: expanding env \"B\": template, line 1, column 1: an"
-                                + " action is not closed"),
+                        "INVALID_ARGUMENT: expanding env failed: expanding env \"B\": template, line 1, column 1:"
+                                + " this {{ has no closing }}"),
                 arguments("template with a label that the service has not",
                         container(c -> c.setHostname("{{.Service.Labels.x}}")),
                         "INVALID_ARGUMENT: expanding hostname failed: template, line 1, column 3: there is no entry with"

@@ -167,8 +167,8 @@ public final class ClusterFollower {
         Duration pause = pauses.after(attempts, Status.OK);
         failed.put(wanted.getSymbolicName(),
                 new Failed(wanted.getChange(), why, attempts, nanos.getAsLong() + pause.toNanos()));
-        LOG.warn("plugins: the cluster wants {} {}, trying again in {} s: {}", wanted.getName(), wanted.getVersion(),
-                pause.toSeconds(), why);
+        LOG.warn("plugins: cannot apply the cluster's change of plugin {} {} on this node, trying again in {} s: {}",
+                wanted.getName(), wanted.getVersion(), pause.toSeconds(), why);
     }
 
     private void follow(DesiredPlugin wanted) throws ChangeRefused, IOException, NotAPlugin {

@@ -80,7 +80,7 @@ final class InstallChecks implements AutoCloseable, EventListenerHook, FindHook,
             }
             return Arrays.stream(PluginKind.values()).flatMap(kind -> kind.check(plugin).stream()).findFirst();
         }, e -> {
-            LOG.warn("plugin bundle {} throws in its checks", candidate, e);
+            LOG.warn("plugin bundle {} threw an exception during its installation checks", candidate, e);
             return Optional.of(new Flaw("it throws " + e, ""));
         });
     }

@@ -44,7 +44,7 @@ public record JarOrigins(Path file) {
                         PluginKind.labelled(fields[1]), fields[2],
                         PluginHeaders.NOTHING, Suppliers.ofInstance(fields[3])));
             } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
-                LOG.warn("plugins: {} is damaged at {}", file, symbolicName);
+                LOG.warn("plugins: {} has a damaged entry for plugin {}, which is ignored", file, symbolicName);
             }
         }
         return jars;

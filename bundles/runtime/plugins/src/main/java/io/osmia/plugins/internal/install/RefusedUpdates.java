@@ -33,8 +33,8 @@ final class RefusedUpdates {
             DurableFiles.createDirectories(folder);
             DurableFiles.write(file(jar), why.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            LOG.warn("plugin {}: its refusal cannot be recorded; remove the jar before a restart: {}", jar,
-                    e.toString());
+            LOG.warn("plugin {}: cannot record that its jar was refused; remove the jar before this node restarts: {}",
+                    jar, e.toString());
         }
     }
 

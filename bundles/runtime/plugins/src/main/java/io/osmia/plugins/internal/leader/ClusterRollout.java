@@ -225,7 +225,7 @@ final class ClusterRollout {
                     .filter(one -> one.getSymbolicName().equals(plugin) || one.getName().equals(plugin))
                     .findFirst();
         } catch (StatusException | IOException e) {
-            LOG.warn("plugins: rollout of {}, node {} does not say which jar it has now: {}", plugin, node,
+            LOG.warn("plugins: rollout of {}: cannot ask node {} which version of the plugin it runs: {}", plugin, node,
                     e.toString());
             return Optional.empty();
         }

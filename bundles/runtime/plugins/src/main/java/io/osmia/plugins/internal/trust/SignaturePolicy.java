@@ -58,7 +58,8 @@ public record SignaturePolicy(boolean always, Supplier<Optional<PluginPolicy>> c
                 DurableFiles.write(memory, "");
             }
         } catch (IOException e) {
-            LOG.warn("plugins: cannot remember that plugins must be signed: {}", e.toString());
+            LOG.warn("plugins: cannot store whether the cluster requires signed plugins, so this node may start with"
+                    + " the previous rule: {}", e.toString());
         }
     }
 }

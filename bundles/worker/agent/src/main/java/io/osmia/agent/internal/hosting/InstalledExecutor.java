@@ -115,7 +115,7 @@ public final class InstalledExecutor {
             described(now);
         } catch (NoThreadException e) {
             // The executor was not called, so its last description stays valid.
-            LOG.warn("describe() of executor {} was not called: {}", this, e.getMessage());
+            LOG.warn("cannot ask executor {} for its status, so the last one stays in use: {}", this, e.getMessage());
         } catch (ExecutorException e) {
             complain(ExecutorCall.text(e));
             described(null);

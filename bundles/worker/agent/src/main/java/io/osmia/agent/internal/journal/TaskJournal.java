@@ -141,7 +141,8 @@ public final class TaskJournal {
         try {
             return Files.exists(file) ? format.readStatus(read(file)) : null;
         } catch (IOException e) {
-            LOG.warn("task journal: {} cannot be read ({}); the workload itself is asked", file, e.getMessage());
+            LOG.warn("task journal: {} cannot be read ({}); the task's state is read from its container or process"
+                    + " instead", file, e.getMessage());
             return handle == null ? null : TaskStatus.newBuilder().setState(TaskState.STARTING).build();
         }
     }

@@ -100,7 +100,7 @@ final class LogPublisher implements AutoCloseable {
         } catch (InterruptedException e) {
             LOG.debug("the subscription has ended");
         } catch (StatusException | RuntimeException e) {
-            LOG.error("the output of tasks cannot be published", e);
+            LOG.error("cannot send the logs of tasks to the manager, so the client that asked gets incomplete logs", e);
             publishCall.cancel();
         }
     }

@@ -95,7 +95,8 @@ public final class TaskLogsService extends TaskLogsGrpc.TaskLogsImplBase impleme
         reading.forEach(Thread::interrupt);
         try {
             if (!awaitIdle(BOUND)) {
-                LOG.warn("task logs: {} calls are still being read", reading());
+                LOG.warn("task logs: {} requests have not ended in time; the node stops without waiting for them",
+                        reading());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

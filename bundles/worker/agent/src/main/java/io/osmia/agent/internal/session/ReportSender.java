@@ -104,7 +104,8 @@ final class ReportSender {
     void failed(Map<String, TaskStatus> batch, Status status) throws SessionEndedException {
         sending = false;
         if (status.getCode() == Status.Code.NOT_FOUND && RefusalReason.of(status).code() != RefusalCode.NO_SESSION) {
-            LOG.warn("the manager does not know tasks {} any more", batch.keySet());
+            LOG.warn("the manager does not know tasks {} any more, so their status reports are dropped",
+                    batch.keySet());
         } else if (status.getCode() == Status.Code.PERMISSION_DENIED
                 && RefusalReason.of(status).code() == RefusalCode.FOREIGN_TASK) {
             refused(batch);

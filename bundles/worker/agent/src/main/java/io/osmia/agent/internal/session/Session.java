@@ -293,10 +293,12 @@ final class Session {
         switch (message.getType()) {
             case COMPLETE -> worker.assign(message.getChangesList());
             case INCREMENTAL -> worker.update(message.getChangesList());
-            default -> LOG.warn("assignments of unknown type {} are ignored", message.getTypeValue());
+            default -> LOG.warn("the manager sent task assignments of the unknown type {}; this node ignores them",
+                    message.getTypeValue());
         }
         if (gap) {
-            LOG.warn("assignments {} do not follow {}, asking for the whole list", message.getAppliesTo(), results);
+            LOG.warn("missed an update of this node's tasks (the received one leads from {} to {}); asking the manager"
+                    + " for the whole list", message.getAppliesTo(), results);
             followAssignments();
         }
     }

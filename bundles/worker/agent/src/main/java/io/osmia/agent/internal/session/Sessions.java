@@ -171,7 +171,7 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
             }
         } catch (InterruptedException e) {
             // The session did not end within the time limit of close.
-            LOG.warn("the session was cut off");
+            LOG.warn("the session with the manager did not close in time, and was interrupted");
         }
     }
 

@@ -38,7 +38,8 @@ final class ImageLedger {
                         .forEach(image -> images.put(image.getId(), image));
             }
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, so the images that were pulled until now stay: {}", file, e.toString());
+            LOG.warn("{} cannot be read, so the images that were pulled until now are not removed automatically: {}",
+                    file, e.toString());
         }
     }
 

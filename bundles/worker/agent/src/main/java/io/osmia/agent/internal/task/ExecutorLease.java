@@ -92,7 +92,8 @@ final class ExecutorLease {
                 then.run();
             }));
         } catch (ExecutorException e) {
-            LOG.warn("task {}: its controller gives no exit notice: {}", taskId, e.toString());
+            LOG.warn("task {}: its executor failed to set up the notification of the task's exit: {}",
+                    taskId, e.toString());
             arrived.set(true);
         }
         return arrived.get();

@@ -60,7 +60,8 @@ public final class ProbeWatch implements AutoCloseable {
                     Defects.recurs("it cannot run the probes of its tasks", period);
                     if (!logged) {
                         logged = true;
-                        LOG.error("a probe could not be run, and its last result stands", last.exceptionNow());
+                        LOG.error("cannot run a readiness or role probe of a task; the probe's last result stays"
+                                + " in effect", last.exceptionNow());
                     }
                 }
                 roundsLeft = period.toSeconds() / ROUND.toSeconds();

@@ -57,7 +57,8 @@ final class Strays {
             for (TaskHandle handle : list(offer.installed(), LIST)) {
                 if (!TaskJournal.holds(handle.taskId())) {
                     LOG.error(
-                            "executor {} lists a workload of task '{}', which cannot be the id of one; it is left alone",
+                            "executor {} lists a container or process with the invalid task id '{}'; this node"
+                                    + " ignores it",
                             offer.installed(), handle.taskId());
                 } else if (!known.contains(handle.taskId())) {
                     found.accept(handle);

@@ -235,7 +235,7 @@ final class TaskLifecycle {
                 return true;
             });
         } catch (ExecutorException e) {
-            LOG.warn("task {}: the executor did not take over the changed task: {}", id, e.toString());
+            LOG.warn("task {}: the executor failed to apply an update of the task: {}", id, e.toString());
         }
     }
 

@@ -239,7 +239,8 @@ final class TaskRunner {
             life.release();
         } catch (InterruptedException e) {
             // Not expected: no code of the agent interrupts this thread.
-            LOG.warn("task {}: interrupted from outside", id);
+            LOG.warn("task {}: its thread was interrupted unexpectedly, so this node no longer manages it; restart"
+                    + " the node", id);
         } finally {
             permit.release();
             context.ended().accept(this);
@@ -258,7 +259,7 @@ final class TaskRunner {
         } catch (RuntimeException | Error e) {
             // The runner must survive: without it the task could not even be stopped.
             Defects.recurs("the agent keeps failing on task " + id, context.retry());
-            LOG.error("task {}: the runner failed, trying again", id, e);
+            LOG.error("task {}: internal error while managing the task, trying again", id, e);
             life.pause(request);
         }
     }

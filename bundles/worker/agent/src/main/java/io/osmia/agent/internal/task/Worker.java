@@ -217,7 +217,8 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
             slots.add(added);
             added.start();
         } else {
-            LOG.error("task id {} cannot be a file name, the task is left alone", task.getId());
+            LOG.error("the manager assigned a task whose id {} is not a valid file name; this node does not run it",
+                    task.getId());
         }
     }
 
@@ -502,7 +503,8 @@ public final class Worker implements ExecutorRegistry.Listener, AutoCloseable {
         try {
             for (TaskRunner runner : runners.values()) {
                 if (!runner.awaitEnd(deadline)) {
-                    LOG.warn("task {}: its runner is still busy, left behind", runner.id());
+                    LOG.warn("task {}: an operation on it has not ended in time; the node stops without waiting for it",
+                            runner.id());
                 }
             }
         } catch (InterruptedException e) {

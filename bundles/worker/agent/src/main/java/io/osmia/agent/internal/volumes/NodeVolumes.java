@@ -129,7 +129,8 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
 
     private void assign(VolumeAssignment volume, boolean wanted) {
         if (!TaskJournal.holds(volume.getId())) {
-            LOG.error("volume id {} cannot be a file name, the volume is left alone", volume.getId());
+            LOG.error("the manager assigned a volume whose id {} is not a valid file name; this node ignores it",
+                    volume.getId());
             return;
         }
         Entry entry = entries.get(volume.getId());
@@ -158,7 +159,8 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
                 }
             }
         } catch (InterruptedException e) {
-            LOG.warn("a volume is left alone: interrupted from outside");
+            LOG.warn("the thread of a cluster volume was interrupted unexpectedly, so this node no longer manages the"
+                    + " volume; restart the node");
         }
     }
 
@@ -384,7 +386,8 @@ public final class NodeVolumes implements TaskVolumes, AutoCloseable {
                 pause(DESCRIBE_EVERY);
             }
         } catch (InterruptedException e) {
-            LOG.warn("polling for storage drivers has stopped: interrupted from outside");
+            LOG.warn("polling for storage drivers was interrupted unexpectedly; restart the node so that it finds new"
+                    + " drivers");
         }
     }
 

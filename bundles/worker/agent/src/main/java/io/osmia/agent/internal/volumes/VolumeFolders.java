@@ -175,7 +175,8 @@ final class VolumeFolders {
         try {
             Files.deleteIfExists(path);
         } catch (DirectoryNotEmptyException e) {
-            LOG.warn("{} is left where it is: it is not empty, although its volume is not published any more", path);
+            LOG.warn("the folder {} is not deleted: it still has files, although its volume is no longer mounted on"
+                    + " this node", path);
         }
     }
 

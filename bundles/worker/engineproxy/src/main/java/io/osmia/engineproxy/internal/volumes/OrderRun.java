@@ -101,7 +101,8 @@ record OrderRun(VolumeOrder order, NodeEngine.Current node, NodeEngine engines, 
             case THAW -> {
                 return Long.toString(freezes.thaw(order.getOperationId()).toMillis());
             }
-            case CANCEL, MARK, UNRECOGNIZED -> throw new IOException("it does not know this order; upgrade it");
+            case CANCEL, MARK, UNRECOGNIZED -> throw new IOException("the node does not support this volume operation;"
+                    + " upgrade Osmia on it");
         }
         return "";
     }

@@ -62,8 +62,8 @@ public final class OverlaySwitches {
                 : NetworkInterface.getByInetAddress(InetAddress.ofLiteral(source));
         if (underlay == null) {
             throw new IOException("the other nodes know this machine as " + own.getMachine()
-                    + ", which is not one of its IPv4 addresses; start the node with an address of its own to advertise,"
-                    + " or behind NAT run 'osmia cluster update --wireguard'");
+                    + ", which is not one of its IPv4 addresses; start the node with one of them in"
+                    + " --advertise-remote-api, or behind NAT run 'osmia cluster update --wireguard'");
         }
         return underlay;
     }
