@@ -64,7 +64,8 @@ class ComposeTest {
                 services:
                   app: {image: app, depends_on: {db: {condition: service_completed_successfully}}}
                   db: {image: db}
-                """)).isEqualTo("a.yml, line 2: only a job completes; give 'db' the deploy mode replicated-job");
+                """)).isEqualTo("a.yml, line 2: service_completed_successfully can only wait for a job;"
+                + " give 'db' the deploy mode replicated-job");
     }
 
     @Test

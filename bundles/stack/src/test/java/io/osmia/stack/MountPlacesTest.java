@@ -144,7 +144,7 @@ class MountPlacesTest {
             ./db:/a:ro            | is uploaded: 1 file  | is uploaded: 1 file
             ./conf:/a             | /shop/conf, found on n1         | further files stay in the new volume s_folder-conf
             ./conf:/etc/app:rw    | /shop/conf, found on n1         | further files stay
-            ./db:/etc/app         | /shop/db, found on n1           | cannot be uploaded: it may hold data
+            ./db:/etc/app         | /shop/db, found on n1           | cannot be uploaded: tasks may write to it
             ./large:/a:ro         | /shop/large, found on n1        | film has 500 KiB or more; put it into the image
             ./linked:/a:ro        | /shop/linked, found on n1       | b is a link
             ./new:/a              | /shop/new, new on n1            | stays in the new volume s_folder-new

@@ -36,7 +36,7 @@ class ProbeLabelsInFilesTest {
     void twoValuesAreRefused() {
         assertThat(folder.problems(
                 StackFolder.service("labels: {osmia.ready: 'tcp://:81'}\ndeploy: {labels: {" + PROBES + "}}")))
-                .contains("osmia.ready has another value");
+                .contains("osmia.ready has different values");
     }
 
     @Test

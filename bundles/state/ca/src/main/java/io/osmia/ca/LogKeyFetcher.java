@@ -70,7 +70,7 @@ public final class LogKeyFetcher {
         }
         if (!answered) {
             throw new CaException("no other manager returned the cluster's log keys: "
-                    + (failures.isEmpty() ? "none is known" : String.join("; ", failures)));
+                    + (failures.isEmpty() ? "this node knows no other manager" : String.join("; ", failures)));
         }
     }
 

@@ -86,7 +86,8 @@ record BackupCopies(BackupFolder own, BackupSettings settings, Store store, long
             repository().forget(newestFirst().skip(settings.keep()).toList());
             return true;
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("backups: old snapshots stay for now: {}", e.getMessage());
+            LOG.warn("backups: old backups of the cluster could not be deleted from the restic repository: {}",
+                    e.getMessage());
             return false;
         }
     }

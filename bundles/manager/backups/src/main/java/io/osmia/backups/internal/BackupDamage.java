@@ -63,7 +63,8 @@ final class BackupDamage {
                 Files.write(file, noted);
             }
         } catch (IOException e) {
-            LOG.warn("backups: the result of the verification lasts only until this node restarts: {}", e.toString());
+            LOG.warn("backups: the result of the verification could not be saved, and is lost when this node"
+                    + " restarts: {}", e.toString());
         }
     }
 

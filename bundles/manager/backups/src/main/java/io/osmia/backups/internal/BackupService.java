@@ -107,7 +107,8 @@ public final class BackupService extends ClusterBackupsGrpc.ClusterBackupsImplBa
             answer.onError(
                     Status.FAILED_PRECONDITION.withDescription(Throwables.getRootCause(e).getMessage()).asException());
         } catch (TimeoutException | InterruptedException e) {
-            answer.onError(Status.ABORTED.withDescription("the manager has not finished; see 'osmia cluster backup ls'")
+            answer.onError(Status.ABORTED.withDescription("the manager has not finished the backup command in time;"
+                    + " see 'osmia cluster backup ls'")
                     .asException());
         }
     }

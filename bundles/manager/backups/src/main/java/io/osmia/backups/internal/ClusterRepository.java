@@ -96,7 +96,8 @@ record ClusterRepository(Store store, long term, Clock clock, Map<String, String
         try {
             store.update(term, tx -> BackupOrigin.note(tx, change));
         } catch (StoreException e) {
-            LOG.warn("backups: the use of the repository is not recorded before the next backup: {}", e.getMessage());
+            LOG.warn("backups: the cluster could not record that it uses the repository; the next backup"
+                    + " tries again: {}", e.getMessage());
         }
     }
 

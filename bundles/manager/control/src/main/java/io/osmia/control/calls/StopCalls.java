@@ -48,7 +48,8 @@ public record StopCalls(StoreAccess store, PlacementRules placement) {
         return store.write(tx -> {
             Node node = StoreAccess.existing(tx, Table.NODES, request.getNodeId());
             if (node.getSpec().getAvailability() != NodeSpec.Availability.DRAIN) {
-                throw Refusal.precondition("node " + node.getId() + " is not drained; drain it first").exception();
+                throw Refusal.precondition("node " + node.getId() + " is not drained; first run 'osmia node update"
+                        + " --availability drain' for it").exception();
             }
             return allow(tx, tx.find(Table.TASKS, By.node(node.getId())), true);
         });

@@ -71,7 +71,7 @@ public final class Bootstrap {
             announce();
         } catch (IllegalStateException impossible) {
             LOG.error(
-                    "the cluster cannot be initialized, its control API stays closed until the node is restarted: {}",
+                    "the cluster cannot be initialized, so this manager accepts no commands until it is restarted: {}",
                     impossible.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -86,8 +86,8 @@ public final class Bootstrap {
         } catch (StoreException refused) {
             if (over.getCount() > 0 && trouble.begins(String.valueOf(refused.getMessage()))) {
                 LOG.warn(
-                        "the cluster's first objects are not stored, tried again each second, until then the control"
-                                + " API stays closed: {}",
+                        "the leader cannot initialize the cluster's state, and accepts no commands until it can;"
+                                + " retrying every second: {}",
                         refused.getMessage());
             }
             return false;

@@ -32,7 +32,8 @@ public final class LoadsFromLeader implements ClusterLoad {
             return StatisticsGrpc.newBlockingStub(channel).withDeadlineAfter(5, TimeUnit.SECONDS)
                     .listMachineLoads(ListMachineLoadsRequest.getDefaultInstance()).getLoadsList();
         } catch (StatusRuntimeException e) {
-            LoggerFactory.getLogger(LoadsFromLeader.class).info("strategies get no load of the nodes: {}",
+            LoggerFactory.getLogger(LoadsFromLeader.class).info("the load of the nodes could not be measured, so"
+                    + " placement strategies work without it: {}",
                     e.getMessage());
             return List.of();
         } finally {

@@ -147,7 +147,8 @@ class PayloadCallsTest {
                         "UNKNOWN: plugin \"none\" not found",
                         spec -> spec.clearData().getDriverBuilder().setName("none")),
                 secret(
-                        "INVALID_ARGUMENT: a secret with a driver has no data of its own",
+                        "INVALID_ARGUMENT: a secret with a driver gets its value from the driver;"
+                                + " give either a driver or data",
                         spec -> spec.getDriverBuilder().setName("vault")),
                 secret(
                         "INVALID_ARGUMENT: unrecognized template type: jinja",

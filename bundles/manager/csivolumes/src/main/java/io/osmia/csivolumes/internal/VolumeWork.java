@@ -182,7 +182,7 @@ final class VolumeWork implements Reactor {
                 attempt = new Attempt(String.valueOf(e.getMessage()), false);
             } catch (RuntimeException e) {
                 // Without a result the volume would never be checked again.
-                LOG.error("volume {}: failed, it is tried again", volumeId, e);
+                LOG.error("volume {}: an operation on this cluster volume failed unexpectedly; retrying", volumeId, e);
                 attempt = new Attempt(e.toString(), false);
             }
             String trouble = attempt.trouble();

@@ -81,7 +81,7 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
         }
         Refusal.raise(DeploymentId.problem(request.getId()).map(Refusal::invalid));
         require(request.getWritesCount() + request.getWatchedCount() > 0,
-                "a deployment needs a write, or a service to watch");
+                "a deployment needs a service to change (writes) or to watch (watched)");
         require(request.getTimeout().getSeconds() >= 0 && request.getTimeout().getNanos() >= 0,
                 "the timeout is negative");
         checkSize(Math.max(request.getWritesCount(), request.getWatchedCount()));
@@ -89,13 +89,13 @@ record Submissions(DeploymentParts parts, SubmitDeploymentRequest request) {
         for (ServiceWrite write : request.getWritesList()) {
             String name = Lines.cut(ServiceWrites.name(write));
             require(!name.isEmpty(), "each write needs a spec with a name");
-            require(names.add(name), "service " + name + " has two writes");
+            require(names.add(name), "service " + name + " appears twice in the deployment's writes; remove one");
             require((!write.hasBefore() || isInStack(write.getBefore()))
                     && (!write.hasAfter() || isInStack(write.getAfter())),
                     "service " + name + " is not in the stack of the deployment; see its label "
                             + Ownership.STACK_LABEL);
             require(!ServiceSettings.PROMOTE.isSet(write.getAfter()),
-                    "service " + name + ": a promotion is no deployment; call PromoteService");
+                    "service " + name + ": a deployment cannot promote an update; call PromoteService");
         }
     }
 

@@ -58,7 +58,8 @@ final class NodeClaims {
             return Optional.empty();
         }
         return Optional.of(RefusalCode.NODE_IN_USE.on(Status.UNAVAILABLE.withDescription("node " + node.getId()
-                + " is in use by " + claim.holder() + "; if this machine is a clone of that one, switch it off")));
+                + " is in use by " + claim.holder() + "; if this machine is a clone of that one, shut down"
+                + " this machine")));
     }
 
     void opened(String nodeId, NodeMachine machine, Duration period, Instant now) {
@@ -92,7 +93,8 @@ final class NodeClaims {
 
     private void storeIfChanged(String nodeId, NodeClaim claim, List<NodeMachine> before) {
         if (!before.equals(claim.clones())) {
-            LOG.info("dispatcher: node {} is {}, and has the clones {}", nodeId, claim.holder(), claim.clones());
+            LOG.info("dispatcher: node {} is the machine {}; clones that use its identity and get no tasks: {}",
+                    nodeId, claim.holder(), claim.clones());
             writes.clones(nodeId, claim.clones());
         }
     }

@@ -118,9 +118,11 @@ public final class StatusWriter {
         }
         boolean begins = trouble.begins(cause.toString());
         if (begins && !(cause instanceof StoreException)) {
-            LOG.error("{} status reports cannot be written, tried again each second", batch.size(), cause);
+            LOG.error("{} status reports of tasks and nodes cannot be stored; retrying every second", batch.size(),
+                    cause);
         } else if (begins) {
-            LOG.warn("{} status reports wait for the store, tried again until they are taken: {}", batch.size(),
+            LOG.warn("{} status reports of tasks and nodes cannot be stored yet; retrying every second: {}",
+                    batch.size(),
                     cause.getMessage());
         }
     }

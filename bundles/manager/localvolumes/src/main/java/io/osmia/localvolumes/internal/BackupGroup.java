@@ -148,7 +148,7 @@ public record BackupGroup(List<SlotVolumes> slots) {
         if (veto.isPresent() && veto(tx).isEmpty()) {
             throw Refusal.precondition(
                     "the tasks that write the volumes cannot be paused (" + obstacle + ") or stopped (" + veto.get()
-                            + "); fix the first, or run 'osmia volume backup' with --allow-unavailable")
+                            + "); fix what prevents the pause, or run 'osmia volume backup' with --allow-unavailable")
                     .exception();
         }
         return veto;

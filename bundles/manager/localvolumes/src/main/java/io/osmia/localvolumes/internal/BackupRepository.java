@@ -138,7 +138,8 @@ final class BackupRepository {
                 return "";
             });
         } catch (RefusedException e) {
-            LOG.warn("old backups of {} stay until its next backup: {}", backups.getFirst().getSlot(), e.getMessage());
+            LOG.warn("old backups of {} could not be deleted; its next backup tries again: {}",
+                    backups.getFirst().getSlot(), e.getMessage());
         }
     }
 

@@ -329,7 +329,8 @@ final class OperationRun {
         try {
             orders.run(target, order, () -> {});
         } catch (RefusedException e) {
-            LOG.info("step {} for the volumes of {} is left out: {}", order.getAction(), slot.name(access.view()),
+            LOG.info("step {} for the volumes of {} has failed, and is skipped: {}", order.getAction(),
+                    slot.name(access.view()),
                     e.getMessage());
         }
     }

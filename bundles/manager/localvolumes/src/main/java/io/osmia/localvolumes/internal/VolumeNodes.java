@@ -307,7 +307,8 @@ public final class VolumeNodes extends VolumeOrdersGrpc.VolumeOrdersImplBase {
                     });
                 }
             } catch (StoreException e) {
-                LOG.info("the volumes of node {} are not stored before its next report: {}", nodeId(), e.getMessage());
+                LOG.info("the volumes of node {} could not be recorded; retrying at its next report: {}", nodeId(),
+                        e.getMessage());
             }
         }
 

@@ -85,7 +85,8 @@ final class CertificateProblems {
                 validity(node.getCertificate().getCertificate(), earlier).filter(own -> own.isEnding(now))
                         .ifPresent(own -> found.add(Problem
                                 .warning(CERTIFICATE_ENDING, "node", node.getId(), Texts.name(node), own.cause(now))
-                                .next("The node's log shows why it has not renewed it.",
+                                .next("To see why the node has not renewed its certificate, run 'journalctl -u"
+                                        + " osmia' there.",
                                         "osmia node inspect " + node.getId())));
             }
         }

@@ -77,7 +77,8 @@ final class UnjoinedManagers {
         if (!(attempts.lastOf(node.getId()).orElse(null) instanceof JoinAttempts.Attempt(var newcomer, var failure))) {
             return Problem.warning(MANAGER_NOT_IN_RAFT, "node", node.getId(), Texts.name(node),
                     cause + "It runs at " + node.getStatus().getAddr() + ", and has not asked the leader to add it.")
-                    .next("Read the log on that machine, or demote the node.", "journalctl -u osmia");
+                    .next("Run this command on that machine to see why, or demote the node with 'osmia node demote'.",
+                            "journalctl -u osmia");
         }
         return Problem.warning(MANAGER_NOT_IN_RAFT, "node", node.getId(), Texts.name(node),
                 cause + "The leader " + leader + " has to reach it at " + newcomer.address() + " and, for Raft, at "

@@ -107,7 +107,7 @@ public record PlanChanges(DryRunPlacement placement, Function<StoreAccess, NodeC
                     .exception();
         }
         if (viewer && !request.getUpdateSecret().getSpec().getData().isEmpty()) {
-            throw Refusal.denied("a viewer cannot compare data with a secret").exception();
+            throw Refusal.denied("a viewer cannot plan a change of a secret's data; ask an operator").exception();
         }
         TrialResponse response = trialCalls.apply(fork).run(request);
         if (!response.getRefusal().isEmpty()) {

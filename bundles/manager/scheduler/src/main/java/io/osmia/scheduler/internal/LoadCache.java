@@ -92,7 +92,8 @@ public final class LoadCache {
     }
 
     private static List<MachineLoad> failed(Throwable cause) {
-        LoggerFactory.getLogger(LoadCache.class).info("strategies get no load of the nodes", cause);
+        LoggerFactory.getLogger(LoadCache.class).info("the load of the nodes could not be measured, so placement"
+                + " strategies work without it", cause);
         return List.of();
     }
 

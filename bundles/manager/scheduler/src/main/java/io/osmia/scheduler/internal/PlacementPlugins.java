@@ -159,7 +159,8 @@ public final class PlacementPlugins {
             Consumer<PluginSet.Builder> part) {
         if (plugin.plugin() instanceof RetryAware aware) {
             PluginCode.failureOf(() -> aware.retryWith(() -> retries.forEach(Runnable::run)))
-                    .ifPresent(e -> LOG.error("{} throws in retryWith, and cannot ask for retries", plugin.label(), e));
+                    .ifPresent(e -> LOG.error("{} threw an exception in retryWith, so this plugin cannot make the"
+                            + " scheduler retry pending tasks", plugin.label(), e));
         }
         synchronized (lock) {
             registrations.put(plugin.serviceId(), new Registration(plugin.label(),

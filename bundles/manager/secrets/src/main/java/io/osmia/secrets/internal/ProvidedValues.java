@@ -121,7 +121,8 @@ final class ProvidedValues implements SecretValues, AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
             if (!threads.isShutdown()) {
-                LOG.error("secret {}: its value is not followed any more", value.secret.getId(), e);
+                LOG.error("secret {}: the leader has stopped fetching new values from its provider after an"
+                        + " unexpected error", value.secret.getId(), e);
                 value.failed("the leader has failed; see its log");
                 forget(value);
             }

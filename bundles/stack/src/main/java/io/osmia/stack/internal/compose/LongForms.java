@@ -330,8 +330,8 @@ public final class LongForms {
         findings.unlikeCompose(source, "a mount of a relative path");
         Path path = path(source);
         if (!path.isAbsolute()) {
-            throw source.problem("an uploaded file has no folder in which '" + source.text()
-                    + "' could be; give the absolute path on the nodes, or use a config or a volume");
+            throw source.problem("an uploaded stack file cannot mount the relative path '" + source.text()
+                    + "'; give the absolute path on the nodes, or use a config or a volume");
         }
         return source.with(path.toString());
     }

@@ -151,7 +151,8 @@ public final class Variables {
 
     /** The warning leaves the name out, since it may be part of a password. */
     private String kept(String name, Value at) {
-        findings.warn(at, "a '$' in a default names no variable that is set, and stays; write ${NAME} for a variable");
+        findings.warn(at, "a '$' in a default value is kept as text, because no variable of that name is set; write"
+                + " ${NAME} for a variable");
         return "$" + name;
     }
 

@@ -26,7 +26,8 @@ public final class AutomaticPatches {
         String tag = tag(wanted.build());
         if (isPatch(written, tag)) {
             ServiceSettings.PATCHED.set(wanted, tag);
-            warnings.accept(subject + " keeps " + tag + " of an automatic update; write that in place of " + written);
+            warnings.accept(subject + " keeps the image tag " + tag
+                    + " from an automatic update; write that in the stack file in place of " + written);
         } else {
             patch(stored).filter(patch -> isPatch(tag, patch)).ifPresent(
                     patch -> warnings.accept(

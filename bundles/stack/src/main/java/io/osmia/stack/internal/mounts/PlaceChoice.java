@@ -126,7 +126,7 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
         }
         if (local.isFile() ? !local.canBeUploaded() || path.isDeclaredWritable() : !local.isAllText()) {
             throw path.at().problem(path + " does not exist on any node, and cannot be uploaded: "
-                    + (local.canBeUploaded() ? "it may hold data; add ':ro' if it does not"
+                    + (local.canBeUploaded() ? "tasks may write to it; add ':ro' to the mount if they only read it"
                             : local.problem() + "; put it into the image")
                     + ", or copy the project to a node and deploy once from there");
         }
@@ -146,7 +146,7 @@ record PlaceChoice(MountedPath path, boolean enclosesData, ClusterFacts cluster,
         }
         if (path.isReadOnly() && !enclosesData) {
             findings.warn(path.at(),
-                    path + " is empty, so tasks see an empty folder; deploy again after you have added some");
+                    path + " is empty, so tasks see an empty folder; deploy again after you have added files");
             return new Place(Kind.UPLOADED);
         }
         return cluster.paths().apply(project.toString()).where(state -> state.equals(PathState.of(project))).stream()

@@ -241,7 +241,7 @@ public final class ProjectMounts {
         if (!cluster.nodeNames().containsKey(place.nodeId())) {
             throw path.at()
                     .problem(path + " was on a node that has left; after 'osmia config rm " + stored.name(path, place)
-                            + "' it is looked for again");
+                            + "', the next deployment looks for it again");
         }
         String constraint = "node.id==" + place.nodeId();
         return result.change("deploy", deploy -> deploy.get("placement").get("constraints").texts().contains(constraint)

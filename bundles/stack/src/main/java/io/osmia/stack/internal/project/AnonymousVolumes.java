@@ -225,7 +225,8 @@ final class AnonymousVolumes {
         return Optional.of(new Addition(without.build(), () -> {
             report.remove(name);
             project.findings().warn("service " + name + " loses the files in " + String.join(", ", added)
-                    + " with its task; list that under 'volumes' and deploy as an operator, which keeps them and restarts it once");
+                    + " when its task is replaced; to keep them, list those paths under 'volumes' and deploy as an"
+                    + " operator, which restarts the service once");
         }));
     }
 

@@ -35,7 +35,8 @@ record ExternalVolumes(Project project, Value definitions) {
         List<String> holders = project.nodes().nodesWithVolume(name::equals);
         if (replies.isEmpty()) {
             project.findings().warn(definition,
-                    "no node can be asked for the external volume " + name + "; if it is missing, it is created empty");
+                    "cannot check whether a node has the external volume " + name + "; if it is missing, it is"
+                            + " created empty");
         } else if (holders.isEmpty()) {
             List<String> silent = replies.stream().filter(reply -> !reply.isOk()).map(EngineReply::nodeName).toList();
             throw definition.problem("no node has the external volume " + name

@@ -73,8 +73,8 @@ public record ProjectRecord(Namespace namespace, Secret stored) {
                 .flatMap(copy -> copy.getUsersList().stream()).toList();
         if (!slots.isEmpty() && slots.stream().noneMatch(slot -> slot.startsWith(namespace.scoped("")))) {
             throw new StackException(
-                    "config " + name(namespace) + " names the volume " + volume + " of " + slots.getFirst()
-                            + "; correct its labels with 'osmia config update'");
+                    "config " + name(namespace) + " names the volume " + volume + ", which " + slots.getFirst()
+                            + " of another stack uses; correct the config's labels with 'osmia config update'");
         }
     }
 

@@ -99,7 +99,8 @@ final class ComposeServices {
         new TreeMap<>(spec.getAnnotations().getLabelsMap()).forEach((key, value) -> {
             if (ProbeLabels.includes(key)) {
                 if (!container.getLabelsOrDefault(key, value).equals(value)) {
-                    throw labels.get(key).problem(key + " has another value under 'labels'; remove one of them");
+                    throw labels.get(key).problem(key + " has different values under 'labels' and 'deploy.labels';"
+                            + " remove one of them");
                 }
                 container.putLabels(key, value);
                 spec.getAnnotationsBuilder().removeLabels(key);

@@ -50,7 +50,8 @@ record DependsOn(Namespace namespace, Value services, Findings findings) {
         if (condition.equals(COMPLETED)
                 && !services.get(dependency.key()).get("deploy").get("mode").text("").endsWith("job")) {
             throw dependency
-                    .problem("only a job completes; give '" + dependency.key() + "' the deploy mode replicated-job");
+                    .problem("service_completed_successfully can only wait for a job; give '" + dependency.key()
+                            + "' the deploy mode replicated-job");
         }
         return true;
     }

@@ -77,7 +77,8 @@ public record StackSpecs(
                     definition.get("external").isTrue(), definition);
             Declared<T> other = byName.put(declared.name(), declared);
             if (other != null && !(other.external() && declared.external())) {
-                throw definition.problem("'" + other.source().key() + "' has the name " + declared.name() + " too");
+                throw definition.problem("'" + other.source().key() + "' has the name " + declared.name()
+                        + " too; give one of them another 'name'");
             }
         }));
         return List.copyOf(byName.values());

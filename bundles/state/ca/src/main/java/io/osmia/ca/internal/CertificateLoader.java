@@ -74,7 +74,8 @@ public final class CertificateLoader {
             return recovered.get();
         }
         if (own.isEmpty()) {
-            throw new CaException(files.certificate() + " is missing, but " + files.key() + " is there");
+            throw new CaException(files.certificate() + " is missing, but " + files.key() + " is there: put the"
+                    + " certificate back, or keep this state directory and begin with a new one");
         }
         throw damaged(files.certificate(), "certificate key mismatch with " + files.key().getFileName());
     }

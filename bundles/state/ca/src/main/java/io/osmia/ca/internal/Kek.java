@@ -33,8 +33,8 @@ public record Kek(Optional<byte[]> key, long version) {
     public Kek follow(Optional<byte[]> newKey, long newVersion) {
         boolean same = hasKey(newKey);
         if (newVersion == version && !same) {
-            throw new CaException("got a different unlock key with the same version " + version
-                    + "; the key file stays as it is");
+            throw new CaException("the cluster's unlock key differs from this manager's, although both have version "
+                    + version + "; this manager keeps using its previous unlock key");
         }
         return newVersion < version || same ? this : new Kek(newKey, newVersion);
     }

@@ -190,7 +190,8 @@ public final class CertificateRenewal implements AutoCloseable {
             lock.lock();
             try {
                 if (!requests.succeeded(begun, role, System.nanoTime())) {
-                    LOG.info("the new certificate is of a {}, another role is expected: tried again later", role);
+                    LOG.info("this node's new certificate has the role {}, which is not the expected one; renewing it"
+                            + " again later", role);
                     return;
                 }
                 requests.lasts(lasting, System.nanoTime());
@@ -200,8 +201,8 @@ public final class CertificateRenewal implements AutoCloseable {
             LOG.info("the certificate was renewed, role {}, until {}", role,
                     certificates.certificate().getNotAfter().toInstant());
             if (!lasting) {
-                LOG.warn("the new certificate is due for renewal already, which is tried again later: are the clocks of"
-                        + " this node and of the managers right?");
+                LOG.warn("this node's new certificate is already due for renewal; check the clocks of this node and"
+                        + " of the managers");
             }
         } catch (CaException e) {
             failed(e.getMessage(), null);
@@ -220,7 +221,7 @@ public final class CertificateRenewal implements AutoCloseable {
             if (certificates.expired()) {
                 requests.retryWithin(LONGEST_PAUSE_WHEN_EXPIRED, System.nanoTime());
             }
-            LOG.warn("the certificate, good until {}, could not be renewed, failure {} in a row: {}",
+            LOG.warn("this node's certificate, valid until {}, could not be renewed (attempt {}); retrying: {}",
                     certificates.certificate().getNotAfter().toInstant(), requests.failures(), reason, unexpected);
         } finally {
             lock.unlock();
@@ -237,7 +238,7 @@ public final class CertificateRenewal implements AutoCloseable {
             return;
         }
         if (Threads.outlasts(thread, Duration.ofSeconds(5))) {
-            LOG.warn("certificate-renewal is still busy after 5 s, left behind");
+            LOG.warn("the certificate renewal did not stop within 5 s; continuing without waiting for it");
         }
     }
 }

@@ -52,7 +52,8 @@ final class Renewal {
             if (!certificates.role().equals(Credentials.WORKER_NAME)) {
                 throw e;
             }
-            LOG.warn("the new certificate is of an unknown authority, the root is fetched again: {}", e.getMessage());
+            LOG.warn("this node's new certificate is signed by an unknown CA; downloading the cluster's root"
+                    + " certificate again: {}", e.getMessage());
             certificates.trust(client.root(CaConnector.unverified(remotes)));
             renew(connector);
         }

@@ -117,9 +117,9 @@ public final class StoreLoop implements AutoCloseable {
             return;
         }
         if (expected) {
-            LOG.warn("{}: waits, the store refuses its changes: {}", name, e.getMessage());
+            LOG.warn("{}: cannot write its changes to the cluster's state; retrying: {}", name, e.getMessage());
         } else {
-            LOG.error("{}: failed, restarts from the committed state each second until it works", name, e);
+            LOG.error("{}: this component failed unexpectedly; it is restarted every second until it works", name, e);
         }
     }
 
@@ -183,7 +183,7 @@ public final class StoreLoop implements AutoCloseable {
             return;
         }
         if (Threads.outlasts(thread, Duration.ofSeconds(5))) {
-            LOG.warn("{}: still busy after 5 s, left behind", name);
+            LOG.warn("{}: did not stop within 5 s; continuing without waiting for it", name);
         }
     }
 }

@@ -118,7 +118,7 @@ final class Manifests {
             throws RegistryException {
         String digest = Json.text(Json.object(manifest, "config"), "digest");
         if (!DIGEST.matcher(digest).matches()) {
-            throw new RegistryException("the manifest of " + image + " names no configuration");
+            throw new RegistryException("the manifest of " + image + " is invalid: it has no valid config digest");
         }
         return Json.object(registry.get(image.path() + "/blobs/" + digest, "*/*"), "the configuration of " + image);
     }

@@ -81,7 +81,8 @@ final class RegistrySession {
     private String token(String challenge, String scope) throws RegistryException {
         String realm = parameter(challenge, "realm");
         if (!realm.startsWith("https://") && !(realm.startsWith("http://") && api.getScheme().equals(HTTP))) {
-            throw new RegistryException(api.getAuthority() + " names a token server without TLS: '" + realm + "'");
+            throw new RegistryException(api.getAuthority() + " asks for a login at a token server without TLS, which"
+                    + " is refused: '" + realm + "'");
         }
         String query = "service=" + URLEncoder.encode(parameter(challenge, "service"), UTF_8)
                 + (scope.isEmpty() ? "" : "&scope=" + URLEncoder.encode(scope, UTF_8));

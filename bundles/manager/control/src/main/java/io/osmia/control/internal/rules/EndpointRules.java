@@ -81,7 +81,7 @@ final class EndpointRules {
         List<PortConfig> ports = spec.getEndpoint().getPortsList();
         return Refusal.first(
                 () -> Refusal.when(network.getAddressesCount() > 0,
-                        name + " has no addresses of the cluster; leave ip out"),
+                        name + " does not support fixed IP addresses; remove the option ip"),
                 () -> Refusal.when(!host && ExecutorNeed.of(spec.getTask()).hostProcess(),
                         name + " is the bridge of a container engine; leave it out for a process"),
                 () -> Refusal.when(host && NetworkUse.named(spec).size() > 1,
@@ -90,8 +90,8 @@ final class EndpointRules {
                         host && ports.stream().anyMatch(port -> port.getPublishMode() != PortConfig.PublishMode.HOST
                                 || port.getPublishedPort() != port.getTargetPort()),
                         "tasks in " + name
-                                + " open their ports on the machine themselves; publish none, or each in mode host"
-                                + " with the number of its target"));
+                                + " open their ports on the machine themselves; publish no ports, or use mode=host"
+                                + " with the same published and target port"));
     }
 
     /** Docker's overlay driver reads no option of an attachment. Only the engine's own options have an effect there. */

@@ -33,7 +33,8 @@ public final class PayloadRules {
     private static Optional<Refusal> driver(SecretSpec spec) {
         return Refusal.first(
                 () -> Refusal.when(spec.getDriver().getName().isEmpty(), "secret driver must have a name"),
-                () -> Refusal.when(!spec.getData().isEmpty(), "a secret with a driver has no data of its own"));
+                () -> Refusal.when(!spec.getData().isEmpty(), "a secret with a driver gets its value from the driver;"
+                        + " give either a driver or data"));
     }
 
     public static Optional<Refusal> check(ConfigSpec spec) {

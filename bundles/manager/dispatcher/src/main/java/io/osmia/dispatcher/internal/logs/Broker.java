@@ -41,7 +41,7 @@ final class Broker implements Reactor {
 
     static final Status STOPPED = Status.ABORTED.withDescription("broker is not running");
     private static final Status DROPPED =
-            Status.ABORTED.withDescription("the node has called again, or counts as down; call again");
+            Status.ABORTED.withDescription("the node has opened a newer log connection, or is down; reconnect");
 
     private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
 

@@ -137,7 +137,8 @@ public final class AlertService extends UnaryService {
             Collection<Alert> others = StoredAlerts.all(tx).values();
             if (others.stream().anyMatch(other -> other.getName().equals(alert.getName()))) {
                 throw Refusal
-                        .exists("there is an alert " + alert.getName() + "; remove it first, or choose another name")
+                        .exists("alert " + alert.getName() + " already exists; remove it first, or choose"
+                                + " another name")
                         .exception();
             }
             Refusal.raise(Refusal.when(others.size() >= MOST_ALERTS,

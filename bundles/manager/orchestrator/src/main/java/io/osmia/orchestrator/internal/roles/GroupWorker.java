@@ -43,7 +43,8 @@ final class GroupWorker implements AutoCloseable {
     private void answer(MemberRequest request) {
         Optional<String> refusal = carryOut(request);
         if (refusal.isPresent()) {
-            Defects.recurs("it cannot take node " + request.nodeId() + " out of the managers", RoleManager.RETRY);
+            Defects.recurs("it cannot remove the demoted node " + request.nodeId() + " from the managers",
+                    RoleManager.RETRY);
         }
         answers.accept(request, refusal);
     }

@@ -192,7 +192,7 @@ final class RoleManager implements Reactor {
             }
             if (refusal != null) {
                 String nodeId = assignments.get(i).nodeId();
-                LOG.error("node {}: its role cannot be written: {}", nodeId, refusal.getMessage());
+                LOG.error("node {}: its promotion or demotion could not be stored: {}", nodeId, refusal.getMessage());
                 waiting.add(nodeId);
             }
         }

@@ -66,8 +66,9 @@ final class UnlockKeyReconciler implements Reactor {
             keyFile.unlockKey(unlockKey(cluster), cluster.getMeta().getVersion().getIndex());
             want(null);
         } catch (CaException e) {
-            Defects.recurs("its key file does not get the cluster's unlock key", RETRY);
-            LOG.warn("cluster {}: the unlock key of version {} is not applied to the key file: {}", clusterId,
+            Defects.recurs("it cannot apply the cluster's unlock key to its key file", RETRY);
+            LOG.warn("cluster {}: the unlock key of version {} could not be applied to this manager's key file;"
+                    + " retrying: {}", clusterId,
                     cluster.getMeta().getVersion().getIndex(), e.getMessage());
             retryAt = now.plus(RETRY);
         }

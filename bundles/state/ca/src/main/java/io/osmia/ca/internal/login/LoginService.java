@@ -75,7 +75,8 @@ public final class LoginService extends LoginsGrpc.LoginsImplBase {
 
     private void check(TrustedIssuer issuer) {
         checkArgument(issuer.getName().matches("[a-z0-9][a-z0-9-]{0,62}"),
-                "a name has lower-case letters, digits and hyphens");
+                "the name of an issuer has up to 63 lower-case letters, digits and hyphens, and does not begin"
+                        + " with a hyphen");
         IssuerUrls.discovery(issuer.getUrl());
         checkArgument(!issuer.getAudience().isEmpty() && !issuer.getNameClaim().isEmpty(),
                 "the audience and the claim for the name must not be empty");

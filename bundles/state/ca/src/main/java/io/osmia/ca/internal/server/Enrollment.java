@@ -64,7 +64,7 @@ final class Enrollment {
         if (request.getCsr().size() > GREATEST_REQUEST) {
             throw Status.INVALID_ARGUMENT
                     .withDescription("the signing request has " + request.getCsr().size() + " bytes; at most "
-                            + GREATEST_REQUEST + " are taken")
+                            + GREATEST_REQUEST + " are allowed")
                     .asRuntimeException();
         }
     }

@@ -166,7 +166,7 @@ final class Signing implements Reactor {
             switch (outcome) {
                 case IssuanceOutcome.Issued(ByteString chain) -> steps.add(tx -> settle(tx, order, issued(chain)));
                 case IssuanceOutcome.Refused(String why) -> {
-                    LOG.warn("node {}: its certificate is not issued: {}", order.nodeId(), why);
+                    LOG.warn("node {}: its request for a certificate was refused: {}", order.nodeId(), why);
                     steps.add(tx -> settle(tx, order, failed(why)));
                 }
                 case IssuanceOutcome.Later(String why) -> later(order, why, now);

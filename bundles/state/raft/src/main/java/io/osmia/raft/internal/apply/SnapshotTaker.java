@@ -201,7 +201,8 @@ public final class SnapshotTaker {
             LOG.info("raft: snapshot at entry {}, {} bytes", at.getIndex(), Files.size(file));
             dropKeys(group);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("raft: no snapshot at entry {}, the log grows on: {}", at.getIndex(), e.toString());
+            LOG.warn("raft: the snapshot at entry {} has failed, so the log keeps growing until a retry succeeds: {}",
+                    at.getIndex(), e.toString());
             synchronized (this) {
                 // The snapshot is tried again after a tenth of the usual number of entries.
                 sealedWith = UNKNOWN;
@@ -229,7 +230,8 @@ public final class SnapshotTaker {
         try {
             former.removeAll(new SealedWith(group).versions());
         } catch (IOException | StateException e) {
-            LOG.warn("raft: former log keys are kept, it cannot be told what is sealed with them: {}", e.toString());
+            LOG.warn("raft: old encryption keys of the log are kept, because the check whether files still need them"
+                    + " has failed: {}", e.toString());
             former.clear();
         }
         former.stream().filter(unused::contains).forEach(sealer::drop);
@@ -300,7 +302,7 @@ public final class SnapshotTaker {
         }
         running.interrupt();
         if (Threads.outlasts(running, Duration.ofMillis(millis))) {
-            LOG.warn("raft: the snapshot writer is still busy after {} ms, left behind", millis);
+            LOG.warn("raft: the snapshot writer did not stop within {} ms; continuing without waiting for it", millis);
         }
     }
 

@@ -102,7 +102,8 @@ public final class StateChecks {
         }
         if (!result.equal()) {
             LOG.error(
-                    "raft: this manager's copy of the state differs from what the leader said at version {}",
+                    "raft: this manager's copy of the state differs from the leader's at version {}; comparing it"
+                            + " with the other managers' copies",
                     expected.getVersion());
         }
         listeners.forEach(listener -> listener.accept(result));

@@ -76,7 +76,7 @@ public final class LogCheck {
             if (next < 0 && segment.first() > snapshot.getIndex() + 1) {
                 throw new StateException(group.log(), "log entries " + (snapshot.getIndex() + 1) + " to "
                         + (segment.first() - 1) + " are missing: neither in the newest snapshot nor in "
-                        + segment.file().getFileName());
+                        + segment.file().getFileName() + "; " + StateException.WAYS_BACK);
             }
             if (next >= 0 && segment.first() != next) {
                 throw new StateException(segment.file(), "does not begin with log entry " + next);
@@ -121,7 +121,7 @@ public final class LogCheck {
         for (Path file : GroupFiles.files(group.log(), name -> true)) {
             String name = String.valueOf(file.getFileName());
             if (name.startsWith("log_") && SegmentName.of(file) == null) {
-                throw new StateException(file, "is not a log segment; move it out of the way");
+                throw new StateException(file, "is not a log segment; move it out of this folder");
             }
         }
         return GroupFiles.files(group.log(), name -> true).stream()

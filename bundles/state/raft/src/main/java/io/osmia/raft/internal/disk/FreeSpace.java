@@ -89,8 +89,8 @@ public final class FreeSpace {
         }
         if (low && !before) {
             LOG.warn(
-                    "raft: {} bytes are free on the state directory's file system and {} are needed: only removals are"
-                            + " accepted",
+                    "raft: {} bytes are free on the state directory's file system and {} are needed: only removals"
+                            + " are accepted until you free disk space",
                     free,
                     needed);
         } else if (!low && before) {
@@ -120,7 +120,8 @@ public final class FreeSpace {
     public synchronized boolean roomForRemovals() {
         long least = reserved / 4;
         if (disk.writable().getAsLong() < least && reserve.held()) {
-            LOG.warn("raft: the state directory's file system is full, the space kept for removals is used");
+            LOG.warn("raft: the state directory's file system is full, so removals now use the reserved space; free"
+                    + " disk space");
             reserve.release();
             reserveUsed = true;
         }

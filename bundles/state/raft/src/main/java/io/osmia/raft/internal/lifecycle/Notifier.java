@@ -109,7 +109,8 @@ public final class Notifier {
         thread.shutdown();
         try {
             if (!thread.awaitTermination(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("raft: a leadership listener is still busy after {} s, left behind", atMost.toSeconds());
+                LOG.warn("raft: a leadership listener did not finish within {} s; continuing without waiting for it",
+                        atMost.toSeconds());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -338,7 +338,8 @@ public final class RatisLifecycle {
         sealer.close();
         events.add(new LifecycleEvent.Close());
         if (thread.isAlive() && Threads.outlasts(thread, atMost)) {
-            LOG.warn("raft: the lifecycle thread is still busy after {} s, left behind", atMost.toSeconds());
+            LOG.warn("raft: the lifecycle thread did not stop within {} s; continuing without waiting for it",
+                    atMost.toSeconds());
         }
         leadership.end(Reason.STOPPED);
         snapshots.close(atMost.toMillis());

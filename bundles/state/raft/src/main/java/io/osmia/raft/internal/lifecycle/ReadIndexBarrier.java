@@ -67,7 +67,8 @@ public final class ReadIndexBarrier implements ReadBarrier {
     private void again(CompletableFuture<Void> done, long until, String why) {
         LOG.debug("raft: no read index yet: {}", why);
         if (System.nanoTime() >= until || log.closed()) {
-            done.completeExceptionally(new IOException("raft: no leader confirmed how new the state is: " + why));
+            done.completeExceptionally(new IOException("raft: no leader confirmed that this manager's state is"
+                    + " up to date: " + why));
         } else {
             PAUSE.execute(() -> ask(done, until));
         }

@@ -91,7 +91,7 @@ public final class PeerAddresses {
             former.close();
         } catch (ReflectiveOperationException | IOException e) {
             LOG.warn(
-                    "raft: member {} is dialed at {} only after a restart: {}",
+                    "raft: cannot switch to the new address of member {}, {}; restart this manager to use it: {}",
                     peer.getId(),
                     peer.getAddress(),
                     e.toString());

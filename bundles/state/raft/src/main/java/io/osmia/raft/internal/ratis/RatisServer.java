@@ -374,7 +374,8 @@ public final class RatisServer {
         try {
             server.getDivision(group).getRaftLog().purge(index);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("raft: log entries up to {} stay on disk: {}", index, e.toString());
+            LOG.warn("raft: old log entries up to {} could not be deleted, and still use disk space: {}", index,
+                    e.toString());
         }
     }
 
@@ -387,7 +388,8 @@ public final class RatisServer {
     public void close(Duration atMost) {
         Thread closer = Thread.ofPlatform().name("raft-close").daemon().start(this::closeServer);
         if (Threads.outlasts(closer, atMost)) {
-            LOG.warn("raft: Ratis is still closing after {} s, left behind", atMost.toSeconds());
+            LOG.warn("raft: the Raft server did not stop within {} s; continuing without waiting for it",
+                    atMost.toSeconds());
         }
     }
 

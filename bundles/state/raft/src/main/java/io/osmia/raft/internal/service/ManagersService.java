@@ -107,7 +107,8 @@ public final class ManagersService implements BindableService, JoinAttempts {
         if (node.getSpec().getDesiredRole() != NodeRole.MANAGER) {
             throw refused(
                     Status.Code.FAILED_PRECONDITION,
-                    "node " + nodeId + " is to be a worker; promote it before it joins");
+                    "node " + nodeId + " has the role worker, so it cannot join the managers; run 'osmia node"
+                            + " promote' for it first");
         }
         return node;
     }

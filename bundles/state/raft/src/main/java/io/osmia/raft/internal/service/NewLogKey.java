@@ -89,7 +89,7 @@ final class NewLogKey {
                 return false;
             }
             LOG.warn(
-                    "raft: manager {} does not get log key {} now, and fetches it later: {}",
+                    "raft: manager {} did not receive the log's new encryption key {}, and will fetch it later: {}",
                     member.nodeId(),
                     request.getKey().getVersion(),
                     e.getMessage());

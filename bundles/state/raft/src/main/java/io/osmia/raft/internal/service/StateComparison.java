@@ -90,7 +90,8 @@ public final class StateComparison {
             compare(compared);
         } catch (RuntimeException e) {
             // Catches everything, because comparisons end with this thread.
-            LOG.warn("raft: the copies at version {} were not compared", compared.own().getVersion(), e);
+            LOG.warn("raft: the check that all managers have the same state could not run at version {}",
+                    compared.own().getVersion(), e);
         }
     }
 

@@ -255,7 +255,8 @@ class ManagersServiceTest {
     void aNodeThatIsToBeAWorkerIsRefused() {
         node(NodeRole.WORKER);
         assertThatThrownBy(() -> join("10.0.0.2:4242", "10.0.0.2:4243"))
-                .hasMessage("FAILED_PRECONDITION: node n2 is to be a worker; promote it before it joins");
+                .hasMessage("FAILED_PRECONDITION: node n2 has the role worker, so it cannot join the managers;"
+                        + " run 'osmia node promote' for it first");
         assertThat(group.asked).isEmpty();
     }
 
