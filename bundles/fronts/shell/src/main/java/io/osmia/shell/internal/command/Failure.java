@@ -75,8 +75,9 @@ public final class Failure extends RuntimeException {
                                     + "; check that it is still running, then try again");
             case DEADLINE_EXCEEDED -> new Failure(
                     ExitCode.UNREACHABLE,
-                    answered(reason) ? text : "the node does not answer in time; check its log"
-                            + " (under systemd: 'journalctl -u osmia'), then try again");
+                    answered(reason) ? text
+                            : "the node does not answer in time; check its log"
+                                    + " (under systemd: 'journalctl -u osmia'), then try again");
             default -> refused(text);
         };
     }
