@@ -21,7 +21,6 @@ import io.osmia.executor.shared.SignalNumbers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
