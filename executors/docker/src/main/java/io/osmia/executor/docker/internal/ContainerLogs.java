@@ -22,6 +22,9 @@ final class ContainerLogs {
 
     private static final Duration AGAIN = Duration.ofMillis(100);
 
+    /** Further lines that a tail reads, so that it can count those with the time of its first line. */
+    private static final long TAIL_MARGIN = 1_000;
+
     private final DockerParts host;
 
     ContainerLogs(DockerParts host) {
@@ -94,6 +97,11 @@ final class ContainerLogs {
         if (request.until().isBefore(Instant.MAX)) {
             path.append("&until=").append(EngineFormats.seconds(request.until()));
         }
+        boolean isTail = sink instanceof Tail && request.stdout() && request.stderr()
+                && request.until().equals(Instant.MAX);
+        if (isTail) {
+            path.append("&tail=").append(request.tail() + TAIL_MARGIN);
+        }
         Duration bound = host.engine().settings().call();
         Response response =
                 host.engine().open(Request.Method.GET, path.toString(), Map.of(), bound, "tell the output of " + name);
@@ -102,6 +110,9 @@ final class ContainerLogs {
                 Optional<LogStream.Message> next = messages.next(request.until());
                 if (next.isEmpty()) {
                     return true;
+                }
+                if (isTail) {
+                    position.beginAt(next.get().at());
                 }
                 if (!give(next.get(), request, position, sink)) {
                     return false;

@@ -59,6 +59,12 @@ final class Position {
         err.rewind();
     }
 
+    /** For a pass that has left out earlier messages: later passes skip them too. Only the first call has an effect. */
+    void beginAt(Instant first) {
+        out.beginAt(first);
+        err.beginAt(first);
+    }
+
     /** Whether the message comes after this position; if so, the position moves behind it. */
     boolean passes(boolean stderr, Instant at) {
         return (stderr ? err : out).passes(at);
@@ -85,6 +91,13 @@ final class Position {
         void rewind() {
             catchingUp = true;
             seen = 0;
+        }
+
+        void beginAt(Instant first) {
+            if (at.equals(Instant.EPOCH)) {
+                at = first;
+                catchingUp = false;
+            }
         }
 
         boolean passes(Instant time) {
