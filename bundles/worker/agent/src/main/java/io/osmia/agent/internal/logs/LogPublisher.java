@@ -94,7 +94,10 @@ final class LogPublisher implements AutoCloseable {
             if (options.getFollow()) {
                 follow(output, sources);
             } else {
-                output.deliverAll(publishCall::add);
+                boolean wanted = true;
+                while (wanted && output.isOpen()) {
+                    wanted = deliver(output);
+                }
             }
             publishCall.finish();
         } catch (InterruptedException e) {
@@ -148,7 +151,11 @@ final class LogPublisher implements AutoCloseable {
                 begun.addAll(ids(present));
                 nextLook = System.nanoTime() + BETWEEN_LOOKS.toNanos();
             }
-        } while (output.deliver(publishCall::add, BETWEEN_LOOKS));
+        } while (deliver(output));
+    }
+
+    private boolean deliver(MergedOutput<LogMessage> output) throws StatusException, InterruptedException {
+        return output.deliver(publishCall::add, publishCall.sendDue() ? PublishLogsCall.LINGER : BETWEEN_LOOKS);
     }
 
     private static Set<String> ids(List<Source> sources) {

@@ -96,9 +96,14 @@ final class MergedOutput<T> implements AutoCloseable {
     /** Delivers all lines, until the readers have ended or the sink returns false. */
     void deliverAll(Predicate<T> sink) throws StatusException, InterruptedException {
         boolean wanted = true;
-        while (wanted && (open.get() > 0 || failure != null)) {
+        while (wanted && isOpen()) {
             wanted = deliver(sink, Duration.ofSeconds(1));
         }
+    }
+
+    /** Whether {@link #deliver} still has lines or a failure to come. */
+    boolean isOpen() {
+        return open.get() > 0 || failure != null;
     }
 
     /** Whether the earlier lines of all awaited readers were delivered. */

@@ -6,6 +6,7 @@ import io.osmia.wire.swarmkit.LogBrokerGrpc.LogBrokerStub;
 import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.PublishLogsMessage;
 import io.osmia.wire.swarmkit.PublishLogsResponse;
+import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * more, lines are collected for the next message; when that is full, the readers of the output block.
  */
 final class PublishLogsCall {
+
+    /** Lines are collected for this time after a message, since each message costs far more than a line. */
+    static final Duration LINGER = Duration.ofMillis(20);
 
     private static final int FULL_BYTES = 64 << 10;
 
@@ -26,6 +30,7 @@ final class PublishLogsCall {
     private PublishLogsMessage.Builder next;
     private int bytes;
     private boolean over;
+    private long lastSent = System.nanoTime() - LINGER.toNanos();
 
     private PublishLogsCall(String subscriptionId) {
         this.subscriptionId = subscriptionId;
@@ -108,10 +113,12 @@ final class PublishLogsCall {
         }
     }
 
-    private void ready() {
+    /** Sends the collected lines if they are due. Returns whether some are left. */
+    boolean sendDue() {
         lock.lock();
         try {
             flush();
+            return bytes > 0;
         } finally {
             lock.unlock();
         }
@@ -119,7 +126,8 @@ final class PublishLogsCall {
 
     private void flush() {
         ClientCallStreamObserver<PublishLogsMessage> open = call;
-        if (!over && open != null && open.isReady()) {
+        boolean isDue = bytes >= FULL_BYTES || System.nanoTime() - lastSent >= LINGER.toNanos();
+        if (isDue && !over && open != null && open.isReady()) {
             send(open);
         }
     }
@@ -129,6 +137,7 @@ final class PublishLogsCall {
             open.onNext(next.build());
             next = message();
             bytes = 0;
+            lastSent = System.nanoTime();
             changed.signalAll();
         }
     }
@@ -153,7 +162,7 @@ final class PublishLogsCall {
             } finally {
                 lock.unlock();
             }
-            requests.setOnReadyHandler(PublishLogsCall.this::ready);
+            requests.setOnReadyHandler(PublishLogsCall.this::sendDue);
         }
 
         @Override
