@@ -71,7 +71,8 @@ final class OutputTimes {
         long end = path.toFile().length() / Mark.BYTES * Mark.BYTES;
         Mark last = end == 0 ? Mark.NONE : read(path, end - Mark.BYTES);
         for (Observed output : outputs) {
-            if (output.size() < last.size(output.stderr())) { // the task has truncated the file
+            if (output.size() < last.size(output.stderr())) {
+                noteTruncation(taskId);
                 last = new Mark(last.nanos(), 0, 0);
                 end = 0;
             }
@@ -86,6 +87,14 @@ final class OutputTimes {
             write(path, end, marks);
         }
         return marks;
+    }
+
+    private void noteTruncation(String taskId) {
+        try {
+            Files.write(files.truncated(taskId), new byte[0]);
+        } catch (IOException e) {
+            LOG.debug("task {}: {}", taskId, e.toString());
+        }
     }
 
     private Observed observe(String taskId, boolean stderr) throws IOException {

@@ -7,6 +7,8 @@ import io.osmia.executor.process.internal.OutputTimes.Mark;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -34,10 +36,13 @@ final class PlainLog implements TaskLog {
     private record Extent(long marksEnd, List<Mark> newest) {}
 
     private static final int MARKS_PER_READ = 256;
+    private static final String TRUNCATED = "osmia: earlier lines are missing: the task has overwritten its log,"
+            + " as '>/dev/stderr' does; use '>&2' instead";
 
     private final String taskId;
     private final OutputTimes times;
     private final Path timesFile;
+    private final Path truncated;
     private final OutputRequest request;
     private final OutputPosition position;
     private final OutputReader out;
@@ -49,6 +54,9 @@ final class PlainLog implements TaskLog {
     /** The mark that is being read. */
     private Mark mark = Mark.NONE;
 
+    private boolean reportsTruncation;
+    private boolean hasReportedTruncation;
+
     /** Limits the first drain after a search for the tail. */
     private @Nullable Extent tail;
 
@@ -58,6 +66,7 @@ final class PlainLog implements TaskLog {
         this.taskId = taskId;
         this.times = times;
         this.timesFile = files.times(taskId);
+        this.truncated = files.truncated(taskId);
         this.request = request;
         this.position = position;
         this.out = new OutputReader(files.output(taskId, false));
@@ -107,6 +116,7 @@ final class PlainLog implements TaskLog {
     public boolean drain(Sink sink, boolean last) throws IOException {
         Extent extent = tail != null ? tail : extent();
         tail = null;
+        reportsTruncation = !hasReportedTruncation && request.after().isEmpty() && Files.exists(truncated);
         out.noticeTruncation();
         err.noticeTruncation();
         nextMark = extent.marksEnd() < nextMark ? 0 : nextMark;
@@ -118,6 +128,14 @@ final class PlainLog implements TaskLog {
         long discarded = (stderr ? err : out).takeDiscarded();
         if (discarded > 0 && !sink.line(TaskLog.discarded(discarded, time, position))) {
             return false;
+        }
+        if (reportsTruncation && TaskLog.selects(request, time)) {
+            reportsTruncation = false;
+            hasReportedTruncation = true;
+            if (!sink.line(
+                    new OutputLine(true, TRUNCATED.getBytes(StandardCharsets.UTF_8), time, position.toString()))) {
+                return false;
+            }
         }
         position.set(stderr, end);
         return !TaskLog.selects(request, time) || sink.line(new OutputLine(stderr, data, time, position.toString()));

@@ -94,6 +94,11 @@ record TaskFiles(Path root) {
         return folder(taskId).resolve("times");
     }
 
+    /** Exists if the task has truncated its output. */
+    Path truncated(String taskId) {
+        return folder(taskId).resolve("truncated");
+    }
+
     /** The files that grow while the task runs. */
     List<Path> outputs(String taskId) {
         return Stream.of(output(taskId, false), output(taskId, true), times(taskId), log(taskId)).filter(Files::exists)

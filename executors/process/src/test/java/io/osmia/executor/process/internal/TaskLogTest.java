@@ -106,4 +106,16 @@ class TaskLogTest {
         assertThat(read(OutputRequest.ALL.between(Instant.now().minusSeconds(60), Instant.now())))
                 .containsExactly("first", "second");
     }
+
+    @Test
+    void aLogThatItsTaskHasOverwrittenSaysSo() throws Exception {
+        start(Settings.Mode.PLAIN, "echo a long line; until [ -e go ]; do sleep 0.1; done; echo new >/dev/stdout");
+        Awaitility.await().until(() -> !read(OutputRequest.ALL).isEmpty());
+        Files.createFile(new TaskFiles(root.resolve("process")).work(task.id()).resolve("go"));
+        controller.await();
+
+        assertThat(read(OutputRequest.ALL)).satisfiesExactly(
+                notice -> assertThat(notice).startsWith("osmia: earlier lines are missing"),
+                line -> assertThat(line).isEqualTo("new"));
+    }
 }
