@@ -21,6 +21,7 @@ import io.osmia.executor.shared.SignalNumbers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -334,7 +335,8 @@ public final class ProcessExecutor
             if (from.isEmpty() && request.tail() >= 0) {
                 log.seekTail(request.tail(), ended);
             }
-            drain(id, request, log, sink, ended);
+            boolean isWhole = from.isEmpty() && request.tail() < 0 && request.since().equals(Instant.EPOCH);
+            drain(id, request, log, isWhole ? TaskLog.reportingDeleted(host.files(), id, sink) : sink, ended);
         }
     }
 

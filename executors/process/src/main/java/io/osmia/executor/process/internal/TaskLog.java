@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The output of one task, open for reading. */
 interface TaskLog extends Closeable {
@@ -34,5 +35,16 @@ interface TaskLog extends Closeable {
     static OutputLine discarded(long bytes, Instant time, OutputPosition position) {
         String text = "osmia: " + bytes + " bytes are missing here: the task writes faster than its log is read";
         return new OutputLine(true, text.getBytes(StandardCharsets.UTF_8), time, position.toString());
+    }
+
+    /** Puts a line before the first one if {@link OutputLimit} has freed the beginning of the log. */
+    static Sink reportingDeleted(TaskFiles files, String taskId, Sink sink) throws IOException {
+        long bytes = OutputHead.of(files.output(taskId, false)) + OutputHead.of(files.output(taskId, true))
+                + OutputHead.of(files.log(taskId));
+        String text = "osmia: the first " + bytes + " bytes of this log were deleted, since it exceeded log.max.bytes";
+        AtomicBoolean isDue = new AtomicBoolean(bytes > 0);
+        return line -> (!isDue.getAndSet(false) || sink.line(new OutputLine(true,
+                text.getBytes(StandardCharsets.UTF_8), line.at(), new OutputPosition().toString())))
+                && sink.line(line);
     }
 }

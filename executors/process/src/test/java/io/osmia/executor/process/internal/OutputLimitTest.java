@@ -88,6 +88,7 @@ class OutputLimitTest {
 
         List<String> kept = new ArrayList<>();
         read(task, OutputRequest.ALL, kept);
+        assertThat(kept.removeFirst()).matches("osmia: the first \\d+ bytes of this log were deleted.*");
         assertThat(kept).hasSizeGreaterThan(LIMIT / 2 / 64).hasSizeLessThan(LINES / 2);
         assertThat(kept).containsExactlyElementsOf(numbered(LINES - kept.size() + 1));
         List<String> last = new ArrayList<>();
