@@ -30,6 +30,7 @@ import { Plan } from './plan.js';
  * @property {string} [explanation]
  * @property {Field} [field]
  * @property {unknown} [children] in place of a field: a form as the first step, whose state the caller keeps
+ * @property {() => void} [onDiscard] that state is no longer needed: the user has cancelled, or the change is made
  * @property {(value: string) => Promise<Change>} prepare
  * @property {boolean} [danger]
  *
@@ -60,7 +61,7 @@ export function DialogButton({ Content, ...props }) {
 }
 
 /** @param {Props & {onClose: () => void}} props */
-export function PlanDialog({ label, subject, explanation, field, prepare, danger, children, onClose }) {
+export function PlanDialog({ label, subject, explanation, field, prepare, danger, children, onDiscard, onClose }) {
   const { attributes, ref, busy: applying, run, close } = useDialog(onClose);
   const offline = useConnection().state === 'lost';
   const [value, setValue] = useState(field?.initial ?? '');
@@ -78,6 +79,11 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
     setAsked(validity.valid && !field?.planOnSubmit ? { value } : null);
   }
 
+  function finish() {
+    onDiscard?.();
+    close();
+  }
+
   function back() {
     setFailure('');
     setAsked(null);
@@ -93,7 +99,7 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
   async function apply(/** @type {Change} */ change) {
     try {
       await change.apply();
-      close();
+      finish();
       // The change may remove the button, to which the browser has returned the focus.
       document.querySelector('main')?.focus({ preventScroll: true });
       return true;
@@ -132,7 +138,7 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
         </div>
         <footer>
           ${children && asked && html`<button type="button" class="back" disabled=${applying} onClick=${back}>Back</button>`}
-          <button type="button" onClick=${close}>Cancel</button>
+          <button type="button" onClick=${finish}>Cancel</button>
           <button class=${risky || danger ? 'danger' : 'primary'} disabled=${planning || applying || plan?.outcome === 'NO_CHANGE'}>
             ${risky ? `${label} anyway` : plan || planning ? label : 'Show the plan'}
           </button>

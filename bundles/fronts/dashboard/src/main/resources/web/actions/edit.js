@@ -1,9 +1,10 @@
 // Edits the environment variables, the resources and the ports of a service.
-import { html, useState } from '../lib/preact.js';
+import { html } from '../lib/preact.js';
 import { number } from '../ui/format.js';
 import { DialogButton, PlanDialog } from './action.js';
+import { useDraft } from './drafts.js';
 import { Amount, ASSIGNMENT, Ports, Variables } from './edit-fields.js';
-import { applyEdits } from './edits.js';
+import { applyEdits, conflict } from './edits.js';
 import { updateInStack } from './update.js';
 
 /** @typedef {{service: Wire.ServiceSummary, spec: Wire.ServiceSpec}} Props */
@@ -11,7 +12,12 @@ import { updateInStack } from './update.js';
 /** @typedef {import('./edits.js').Part<Wire.ServiceSpec>} Part */
 
 /** @type {Part} */
-const VARIABLES = { name: 'the environment variables', get: (spec) => spec.task.container?.env, set: setVariables };
+const VARIABLES = {
+  name: 'the environment variables',
+  get: (spec) => spec.task.container?.env,
+  set: setVariables,
+  merge: mergeVariables,
+};
 
 /** @type {Part} */
 const PORTS = {
@@ -34,7 +40,24 @@ function setVariables({ task: { container } }, entries) {
   if (!container) throw new Error('This service does not run containers, so it has no environment variables.');
   const wrong = entries.findIndex((entry) => entry && !container.env.includes(entry) && !ASSIGNMENT.test(entry));
   if (wrong >= 0) throw new Error(`Write variable ${wrong + 1} as NAME=value.`);
+  const added = entries.filter((entry) => entry && !container.env.includes(entry));
+  const twice = added.find((entry) => entries.filter((other) => nameOf(other) === nameOf(entry)).length > 1);
+  if (twice) throw new Error(`The variable ${nameOf(twice)} is in the list twice. Remove one of them.`);
   container.env = entries.filter(Boolean);
+}
+
+/** @param {string} variable */
+const nameOf = (variable) => variable.split('=')[0];
+
+/** My variables, with the changes that someone else has made to others. @param {string[]} initial @param {string[]} mine @param {string[]} theirs */
+function mergeVariables(initial, mine, theirs) {
+  const names = new Set([...mine, ...theirs].filter(Boolean).map(nameOf));
+  return [...names].flatMap((name) => {
+    const [before, own, other] = [initial, mine, theirs].map((list) => list.filter((entry) => nameOf(entry) === name));
+    if (`${own}` === `${before}`) return other;
+    if (`${other}` !== `${before}` && `${other}` !== `${own}`) throw conflict(`the variable ${name}`);
+    return own;
+  });
 }
 
 /**
@@ -65,15 +88,23 @@ export const EditAction = (props) =>
 
 /** @param {Props & {onClose: () => void}} props */
 function EditDialog({ service, spec, onClose }) {
-  const [shown] = useState(spec);
-  const [values, setValues] = useState(PARTS.map((part) => part.get(spec)));
+  const valuesOf = (/** @type {Wire.ServiceSpec} */ source) => PARTS.map((part) => part.get(source));
+  const draft = useDraft(
+    `edit ${service.id}`,
+    { shown: spec, values: valuesOf(spec) },
+    (form) => JSON.stringify(form.values) !== JSON.stringify(valuesOf(form.shown)),
+  );
+  const { shown, values } = draft.values;
   function bound(/** @type {Part} */ part) {
     const index = PARTS.indexOf(part);
-    return { value: values[index], onChange: (/** @type {unknown} */ value) => setValues(values.with(index, value)) };
+    return {
+      value: values[index],
+      onChange: (/** @type {unknown} */ value) => draft.change({ values: values.with(index, value) }),
+    };
   }
   const prepare = () => updateInStack(service, (current) => applyEdits(PARTS, shown, values, current));
   return html`
-    <${PlanDialog} label="Update" subject=${service.name} prepare=${prepare} onClose=${onClose}>
+    <${PlanDialog} label="Update" subject=${service.name} prepare=${prepare} onDiscard=${draft.discard} onClose=${onClose}>
       <fieldset><legend>Environment variables</legend><${Variables} ...${bound(VARIABLES)} /></fieldset>
       <fieldset>
         <legend>Resources of each task</legend>

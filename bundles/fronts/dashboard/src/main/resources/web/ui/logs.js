@@ -68,7 +68,7 @@ function Output({ selector, tasks }) {
     <${Checkbox} checked=${!held} onChange=${(/** @type {boolean} */ follow) => setHeld(follow ? null : lines)}>Follow<//>
     <${Moment} label="From" value=${from} onChange=${setFrom} /><${Moment} label="Until" value=${until} onChange=${setUntil} />
     <${Search} label="Search the lines" />
-    <button onClick=${save} disabled=${saving}>Download</button>`;
+    <button onClick=${save} disabled=${saving}>${saving ? 'Downloading…' : 'Download'}</button>`;
   return html`
     <${Section} title="Output" tools=${tools}>
       ${(failure || problem) && html`<${Notice} tone="warn"><${Text} value=${failure || problem} /><//>`}

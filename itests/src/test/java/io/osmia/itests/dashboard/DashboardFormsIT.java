@@ -64,6 +64,23 @@ class DashboardFormsIT extends OneManager {
     }
 
     @Test
+    void anEditOfVariablesOutlastsTheDialogAndKeepsThoseOfOthers() {
+        String id = osmia("service create --name merged --replicas 0 --env A=1 --env B=1 osmia/host true");
+        browser.go("/services/merged").click("Edit").type("Variable 1", "A=2").click("Add a variable")
+                .type("Variable 3", "B=2").click("Show the plan").await("The variable B is in the list twice")
+                .click("Back").click("Remove variable 3").go("/services").awaitGone("Resources of each task");
+        osmia("service update merged --env-add C=3 --env-rm B");
+
+        browser.go("/services/merged").click("Edit").await("Resources of each task");
+        assertThat(browser.value("Variable 1")).isEqualTo("A=2");
+        browser.click("Show the plan").await("A=2").confirm("Update");
+
+        assertThat(service(id).getSpec().getTask().getContainer().getEnvList()).containsExactly("A=2", "C=3");
+        browser.click("History").await("Revision 3");
+        assertThat(browser.click("Edit").await("Resources of each task").value("Variable 2")).isEqualTo("C=3");
+    }
+
+    @Test
     void aReservationThatIsEmptiedAgainChangesNothing() {
         osmia("service create --name plain --replicas 0 osmia/host true");
         browser.go("/services/plain").click("Edit").type("CPU reservation, in cores", "1" + BACKSPACE)

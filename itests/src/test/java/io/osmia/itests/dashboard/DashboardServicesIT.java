@@ -44,10 +44,10 @@ class DashboardServicesIT extends OneManager {
     void anEditOverwritesNoChangeOfOthers() {
         String id = osmia("service create --name shared --replicas 0 --env A=1 osmia/host true");
         browser.go("/services/shared").click("Edit").type("Variable 1", "A=2").type("Memory limit, in MiB", "64");
-        osmia("service update shared --env-add COLLEAGUE=anna");
-        browser.click("Show the plan").await("Someone else changed the environment variables").click("Back");
+        osmia("service update shared --env-add COLLEAGUE=anna --env-add A=3");
+        browser.click("Show the plan").await("Someone else changed the variable A").click("Back");
         browser.type("Variable 1", "A=1").click("Show the plan").await("64 MiB").confirm("Update");
-        assertThat(spec(id).getTask().getContainer().getEnvList()).containsExactly("A=1", "COLLEAGUE=anna");
+        assertThat(spec(id).getTask().getContainer().getEnvList()).containsExactlyInAnyOrder("A=3", "COLLEAGUE=anna");
     }
 
     @Test
