@@ -273,7 +273,7 @@ class ProjectDeploymentTest {
 
         remove();
         copies.add(LocalData.newBuilder().setName(ANONYMOUS).addUsers("other_db.1").build());
-        assertThatThrownBy(() -> deploy("")).hasMessageContaining(ANONYMOUS + " of other_db.1");
+        assertThatThrownBy(() -> deploy("")).hasMessageContaining(ANONYMOUS + ", which other_db.1 of another stack uses");
     }
 
     @Test

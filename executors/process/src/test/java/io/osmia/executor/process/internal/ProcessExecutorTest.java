@@ -310,9 +310,9 @@ class ProcessExecutorTest {
 
     @Test
     void outputIsReadFromTheEndAndFollowed() throws Exception {
-        ExecutorTask task = task("sh", "-c", "for i in 1 2 3 4 5; do echo line $i; done; echo oops >&2; printf open");
+        ExecutorTask task = task("sh", "-c", "for i in 1 2 3 4 5; do echo line $i; done; sleep 0.3; echo oops >&2; printf open");
         started(task).await();
-        assertThat(lines(task, 2)).containsExactly("line 5", "open", "!oops");
+        assertThat(lines(task, 3)).containsExactly("line 5", "!oops", "open");
         assertThat(lines(task, 0)).isEmpty();
 
         ExecutorTask slow = task("sh", "-c", "echo one; sleep 0.3; echo two");
