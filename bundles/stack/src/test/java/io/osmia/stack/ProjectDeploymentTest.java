@@ -273,7 +273,8 @@ class ProjectDeploymentTest {
 
         remove();
         copies.add(LocalData.newBuilder().setName(ANONYMOUS).addUsers("other_db.1").build());
-        assertThatThrownBy(() -> deploy("")).hasMessageContaining(ANONYMOUS + ", which other_db.1 of another stack uses");
+        assertThatThrownBy(() -> deploy(""))
+                .hasMessageContaining(ANONYMOUS + ", which other_db.1 of another stack uses");
     }
 
     @Test

@@ -38,7 +38,8 @@ public interface TaskOutput {
      * @param data the bytes without the line end
      * @param at when it was written; {@link Instant#EPOCH} when unknown
      * @param position position after this line, for both streams together. Any instance of this executor accepts it as
-     *     {@link OutputRequest#after} as long as the workload exists. Opaque, at most 256 characters
+     *     {@link OutputRequest#after} as long as the workload exists. Opaque, at most 256 characters. Empty for the
+     *     unfinished last line of a running workload, which a read without {@code follow} may deliver, and a later one delivers again
      */
     record OutputLine(boolean stderr, byte[] data, Instant at, String position) {}
 

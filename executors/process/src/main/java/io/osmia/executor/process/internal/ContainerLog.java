@@ -187,13 +187,17 @@ final class ContainerLog implements TaskLog {
     }
 
     @Override
-    public boolean drain(Sink sink, boolean last) throws IOException {
+    public boolean drain(Sink sink) throws IOException {
         boolean more = eachEntry(Math.min(file.length(), tailEnd), (begin, bytes) -> take(begin, bytes, sink));
         tailEnd = Long.MAX_VALUE;
-        if (!more || !last) {
-            return more;
+        return more;
+    }
+
+    @Override
+    public void flush(Sink sink) {
+        if (flush(out, false, sink)) {
+            flush(err, true, sink);
         }
-        return flush(out, false, sink) && flush(err, true, sink);
     }
 
     private boolean flush(Stream stream, boolean stderr, Sink sink) {

@@ -25,6 +25,10 @@ final class PlainLog implements TaskLog {
     @FunctionalInterface
     private interface Lines {
         boolean take(boolean stderr, byte[] data, long end, boolean whole);
+
+        default OutputReader.Lines of(boolean stderr) {
+            return (data, end, whole) -> take(stderr, data, end, whole);
+        }
     }
 
     /**
@@ -98,7 +102,7 @@ final class PlainLog implements TaskLog {
         Mark end = mark;
         seek(out.startOfLast(count, end.stdout(), ended), err.startOfLast(count, end.stderr(), ended));
         Deque<Boolean> isStderr = new ArrayDeque<>();
-        read(extent, ended, (stderr, _, _, whole) -> {
+        Lines counter = (stderr, _, _, whole) -> {
             if (whole) {
                 isStderr.add(stderr);
             }
@@ -106,21 +110,30 @@ final class PlainLog implements TaskLog {
                 isStderr.remove();
             }
             return true;
-        });
+        };
+        read(extent, counter);
+        if (ended) {
+            flushTo(counter);
+        }
         int errors = Collections.frequency(isStderr, true);
         seek(out.startOfLast(isStderr.size() - errors, end.stdout(), ended),
                 err.startOfLast(errors, end.stderr(), ended));
     }
 
     @Override
-    public boolean drain(Sink sink, boolean last) throws IOException {
+    public boolean drain(Sink sink) throws IOException {
         Extent extent = tail != null ? tail : extent();
         tail = null;
         reportsTruncation = !hasReportedTruncation && request.after().isEmpty() && Files.exists(truncated);
         out.noticeTruncation();
         err.noticeTruncation();
         nextMark = extent.marksEnd() < nextMark ? 0 : nextMark;
-        return read(extent, last, (stderr, data, end, _) -> deliver(sink, stderr, data, end));
+        return read(extent, (stderr, data, end, _) -> deliver(sink, stderr, data, end));
+    }
+
+    @Override
+    public void flush(Sink sink) {
+        flushTo((stderr, data, end, _) -> deliver(sink, stderr, data, end));
     }
 
     private boolean deliver(Sink sink, boolean stderr, byte[] data, long end) {
@@ -141,12 +154,15 @@ final class PlainLog implements TaskLog {
         return !TaskLog.selects(request, time) || sink.line(new OutputLine(stderr, data, time, position.toString()));
     }
 
-    private boolean read(Extent extent, boolean last, Lines lines) throws IOException {
-        OutputReader.Lines stdout = (data, end, whole) -> lines.take(false, data, end, whole);
-        OutputReader.Lines stderr = (data, end, whole) -> lines.take(true, data, end, whole);
-        boolean more = readMarks(extent, next -> (!request.stdout() || out.readTo(next.stdout(), stdout))
-                && (!request.stderr() || err.readTo(next.stderr(), stderr)));
-        return more && (!last || (out.flush(stdout) && err.flush(stderr)));
+    private boolean read(Extent extent, Lines lines) throws IOException {
+        return readMarks(extent, next -> (!request.stdout() || out.readTo(next.stdout(), lines.of(false)))
+                && (!request.stderr() || err.readTo(next.stderr(), lines.of(true))));
+    }
+
+    private void flushTo(Lines lines) {
+        if (out.flush(lines.of(false))) {
+            err.flush(lines.of(true));
+        }
     }
 
     /** Receives a mark; returns false to stop. */

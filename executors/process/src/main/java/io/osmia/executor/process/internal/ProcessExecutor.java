@@ -346,7 +346,17 @@ public final class ProcessExecutor
             if (detached) {
                 throw ExecutorException.temporary("osmia/host: task " + id + ": the executor is being replaced");
             }
-            if (!log.drain(sink, last) || last || !request.follow()) {
+            if (!log.drain(sink)) {
+                return;
+            }
+            if (last) {
+                log.flush(sink);
+                return;
+            }
+            if (!request.follow()) {
+                if (request.tail() != 0) {
+                    log.flush(line -> sink.line(new OutputLine(line.stderr(), line.data(), line.at(), "")));
+                }
                 return;
             }
             Pause.sleep(Duration.ofMillis(100));

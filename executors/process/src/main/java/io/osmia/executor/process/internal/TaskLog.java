@@ -22,10 +22,12 @@ interface TaskLog extends Closeable {
     /**
      * Delivers the complete lines that exist at the call, however fast the task writes more.
      *
-     * @param last whether no more output will follow, so that an unfinished line is delivered too
      * @return false when the sink has returned false
      */
-    boolean drain(Sink sink, boolean last) throws IOException;
+    boolean drain(Sink sink) throws IOException;
+
+    /** Delivers the unfinished last lines. */
+    void flush(Sink sink);
 
     static boolean selects(OutputRequest request, Instant time) {
         return !time.isBefore(request.since()) && !time.isAfter(request.until());

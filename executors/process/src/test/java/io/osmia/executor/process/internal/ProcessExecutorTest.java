@@ -310,7 +310,8 @@ class ProcessExecutorTest {
 
     @Test
     void outputIsReadFromTheEndAndFollowed() throws Exception {
-        ExecutorTask task = task("sh", "-c", "for i in 1 2 3 4 5; do echo line $i; done; sleep 0.3; echo oops >&2; printf open");
+        ExecutorTask task =
+                task("sh", "-c", "for i in 1 2 3 4 5; do echo line $i; done; sleep 0.3; echo oops >&2; printf open");
         started(task).await();
         assertThat(lines(task, 3)).containsExactly("line 5", "!oops", "open");
         assertThat(lines(task, 0)).isEmpty();

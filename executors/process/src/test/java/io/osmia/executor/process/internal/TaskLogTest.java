@@ -86,6 +86,19 @@ class TaskLogTest {
         assertThat(read(OutputRequest.ALL.last(0))).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PLAIN", "ISOLATED"})
+    void anUnfinishedLineOfARunningTaskIsShownWithoutAPosition(Settings.Mode mode) throws Exception {
+        start(mode, "echo whole; printf 'Password: '; exec sleep 1000");
+        Awaitility.await().until(() -> read(OutputRequest.ALL).equals(List.of("whole", "Password: ")));
+
+        List<Boolean> hasPosition = new ArrayList<>();
+        executor.read(executor.handle(task, ""), OutputRequest.ALL,
+                line -> hasPosition.add(!line.position().isEmpty()));
+        assertThat(hasPosition).containsExactly(true, false);
+        controller.terminate();
+    }
+
     @Test
     void bothStreamsOfAPlainProcessHaveOneOrderAlthoughNobodyReads() throws Exception {
         start(Settings.Mode.PLAIN, "for i in 1 2 3; do echo out$i; sleep 0.3; echo err$i >&2; sleep 0.3; done");

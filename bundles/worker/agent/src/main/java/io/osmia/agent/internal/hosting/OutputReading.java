@@ -106,7 +106,7 @@ public final class OutputReading {
         }
         boolean taken = taker.test(line);
         synchronized (this) {
-            if (taken && part == from) {
+            if (taken && part == from && !line.position().isEmpty()) {
                 after = line.position();
             }
         }

@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -175,16 +176,19 @@ final class LogPublisher implements AutoCloseable {
                 .setNodeId(nodeId)
                 .setTaskId(task.getId())
                 .build();
-        Predicate<OutputLine> sink = line -> lane.add(message(context, line));
+        OutputRequest request = request(tail);
+        AtomicBoolean readsExisting = new AtomicBoolean(!options.getFollow() || request.tail() != 0);
+        Predicate<OutputLine> sink = line -> {
+            boolean comesAgain = options.getFollow() && readsExisting.get() && line.position().isEmpty();
+            return comesAgain || lane.add(message(context, line));
+        };
         OutputReading reading =
                 new OutputReading(executors, source.handle(), tail > 0 ? new First(tail, sink) : sink);
-        OutputRequest request = request(tail);
-        boolean readsExisting = !options.getFollow() || request.tail() != 0;
         while (true) {
             try {
-                if (readsExisting) {
+                if (readsExisting.get()) {
                     reading.read(request);
-                    readsExisting = false;
+                    readsExisting.set(false);
                     request = request.last(-1); // if there was no line, all are new
                 }
                 lane.caughtUp();
