@@ -86,12 +86,13 @@ final class ContainerLog implements TaskLog {
 
     /** Reads ever longer ends of the file. Each stream may begin and end with an incomplete line there, so four more are needed. */
     @Override
-    public void seekTail(int count, boolean ended) throws IOException {
+    public void seekTail(int count, boolean withUnfinished) throws IOException {
         long end = file.length();
         tailEnd = end;
         long head = Math.min(OutputHead.of(path), end);
         long start = end;
-        for (long size = BLOCK; !findTail(count, start, end, start == head, ended) && start > head; size *= 4) {
+        for (long size = BLOCK; !findTail(count, start, end, start == head, withUnfinished) && start > head; size *=
+                4) {
             start = Math.max(head, end - size);
         }
         discarded = 0;
@@ -103,7 +104,8 @@ final class ContainerLog implements TaskLog {
      *
      * @param aligned whether the part begins with an entry
      */
-    private boolean findTail(int count, long start, long end, boolean aligned, boolean ended) throws IOException {
+    private boolean findTail(int count, long start, long end, boolean aligned, boolean withUnfinished)
+            throws IOException {
         record Line(boolean stderr, long begin) {}
         Deque<Line> last = new ArrayDeque<>();
         long[] partial = {-1, -1};
@@ -127,7 +129,7 @@ final class ContainerLog implements TaskLog {
             }
             return true;
         });
-        long unfinished = ended ? 0 : Arrays.stream(partial).filter(begin -> begin >= 0).count();
+        long unfinished = withUnfinished ? 0 : Arrays.stream(partial).filter(begin -> begin >= 0).count();
         while (last.size() > count + unfinished) {
             last.removeFirst();
         }

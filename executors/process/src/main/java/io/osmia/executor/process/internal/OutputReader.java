@@ -56,22 +56,22 @@ final class OutputReader implements AutoCloseable {
     /**
      * The offset of the last lines before this end.
      *
-     * @param ended whether an unfinished line counts
+     * @param withUnfinished whether an unfinished line counts
      */
-    long startOfLast(int lines, long end, boolean ended) throws IOException {
-        if (lines == 0 && ended) {
+    long startOfLast(int lines, long end, boolean withUnfinished) throws IOException {
+        if (lines == 0 && withUnfinished) {
             return end;
         }
         long position = Math.min(end, file.length());
         long head = Math.min(OutputHead.of(path), position);
-        long wanted = ended ? lines : lines + 1L;
+        long wanted = withUnfinished ? lines : lines + 1L;
         while (position > head) {
             int size = (int) Math.min(BLOCK, position - head);
             position -= size;
             file.seek(position);
             file.readFully(block, 0, size);
             for (int i = size - 1; i >= 0; i--) {
-                boolean lastByte = ended && position + i == end - 1;
+                boolean lastByte = withUnfinished && position + i == end - 1;
                 if (block[i] == '\n' && !lastByte && --wanted == 0) {
                     return position + i + 1;
                 }

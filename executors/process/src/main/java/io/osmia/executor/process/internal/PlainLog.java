@@ -95,12 +95,13 @@ final class PlainLog implements TaskLog {
 
     /** Reads the last lines of each stream once, to count how many of them are among the last lines of both. */
     @Override
-    public void seekTail(int count, boolean ended) throws IOException {
+    public void seekTail(int count, boolean withUnfinished) throws IOException {
         Extent extent = extent();
         tail = extent;
         readMarks(extent, _ -> true);
         Mark end = mark;
-        seek(out.startOfLast(count, end.stdout(), ended), err.startOfLast(count, end.stderr(), ended));
+        seek(out.startOfLast(count, end.stdout(), withUnfinished),
+                err.startOfLast(count, end.stderr(), withUnfinished));
         Deque<Boolean> isStderr = new ArrayDeque<>();
         Lines counter = (stderr, _, _, whole) -> {
             if (whole) {
@@ -112,12 +113,12 @@ final class PlainLog implements TaskLog {
             return true;
         };
         read(extent, counter);
-        if (ended) {
+        if (withUnfinished) {
             flushTo(counter);
         }
         int errors = Collections.frequency(isStderr, true);
-        seek(out.startOfLast(isStderr.size() - errors, end.stdout(), ended),
-                err.startOfLast(errors, end.stderr(), ended));
+        seek(out.startOfLast(isStderr.size() - errors, end.stdout(), withUnfinished),
+                err.startOfLast(errors, end.stderr(), withUnfinished));
     }
 
     @Override

@@ -333,7 +333,7 @@ public final class ProcessExecutor
                 : new PlainLog(host.files(), times, id, request, position)) {
             boolean ended = hasEnded(id);
             if (from.isEmpty() && request.tail() >= 0) {
-                log.seekTail(request.tail(), ended);
+                log.seekTail(request.tail(), ended || !request.follow());
             }
             boolean isWhole = from.isEmpty() && request.tail() < 0 && request.since().equals(Instant.EPOCH);
             drain(id, request, log, isWhole ? TaskLog.reportingDeleted(host.files(), id, sink) : sink, ended);
@@ -354,9 +354,7 @@ public final class ProcessExecutor
                 return;
             }
             if (!request.follow()) {
-                if (request.tail() != 0) {
-                    log.flush(line -> sink.line(new OutputLine(line.stderr(), line.data(), line.at(), "")));
-                }
+                log.flush(line -> sink.line(new OutputLine(line.stderr(), line.data(), line.at(), "")));
                 return;
             }
             Pause.sleep(Duration.ofMillis(100));

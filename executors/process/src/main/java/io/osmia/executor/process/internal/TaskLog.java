@@ -15,9 +15,9 @@ interface TaskLog extends Closeable {
     /**
      * Continues with this number of last lines of the requested streams. The next {@link #drain} ends with them.
      *
-     * @param ended whether no more output will follow, so that an unfinished line counts too
+     * @param withUnfinished whether an unfinished last line counts too
      */
-    void seekTail(int count, boolean ended) throws IOException;
+    void seekTail(int count, boolean withUnfinished) throws IOException;
 
     /**
      * Delivers the complete lines that exist at the call, however fast the task writes more.

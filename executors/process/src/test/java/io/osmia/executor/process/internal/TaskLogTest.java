@@ -72,7 +72,10 @@ class TaskLogTest {
         Awaitility.await().atMost(Duration.ofSeconds(30))
                 .until(() -> files.outputs(task.id()).stream().anyMatch(file -> file.toFile().length() > 32 << 20));
 
-        assertThat(read(OutputRequest.ALL.last(10))).hasSize(10).containsOnly("x".repeat(100));
+        List<String> tail = read(OutputRequest.ALL.last(10));
+        assertThat(tail).hasSize(10);
+        assertThat(tail.subList(0, 9)).containsOnly("x".repeat(100));
+        assertThat(tail.getLast()).as("the line that is being written").matches("x{1,100}");
         controller.terminate();
     }
 

@@ -29,7 +29,8 @@ public final class LogOptions {
             return request;
         }
         if (!tail.matches("[0-9]{1,9}")) {
-            throw Failure.usage("--tail: give a whole number, not '" + tail + "'; it must not be negative, and 'all' is the default");
+            throw Failure.usage("--tail: give a whole number, not '" + tail
+                    + "'; it must not be negative, and 'all' is the default");
         }
         int lines = Integer.parseInt(tail);
         return request.setTail(lines).setOnlyNew(lines == 0);
