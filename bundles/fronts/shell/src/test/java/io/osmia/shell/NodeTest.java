@@ -39,6 +39,13 @@ class NodeTest {
         cli.close();
     }
 
+    @Test
+    void theJsonOfANodeHasItsStateAlsoIfThatIsUnknown() {
+        cli.control.nodes.set(1, Samples.node("node2id", "two", NodeStatus.State.UNKNOWN));
+
+        assertThat(cli.run("node", "ls", "--format", "json").out()).containsPattern("\"state\": ?\"UNKNOWN\"");
+    }
+
     private NodeSpec changed(String... words) {
         cli.control.changes.clear();
         Cli.Result result = cli.run(words);

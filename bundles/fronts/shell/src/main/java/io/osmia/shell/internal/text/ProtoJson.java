@@ -8,6 +8,7 @@ import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
 import io.osmia.text.VisibleText;
 import io.osmia.wire.swarmkit.ContainerSpec;
+import io.osmia.wire.swarmkit.NodeStatus;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.Map;
@@ -18,10 +19,16 @@ import java.util.stream.Collectors;
 /** Prints messages as protobuf's JSON, with the field names of the .proto files. */
 public final class ProtoJson {
 
-    private static final JsonFormat.Printer PRINTER = JsonFormat.printer()
+    private static final JsonFormat.Printer BASE = JsonFormat.printer()
             .preservingProtoFieldNames()
             .usingTypeRegistry(
                     TypeRegistry.newBuilder().add(ContainerSpec.getDescriptor()).add(Struct.getDescriptor()).build());
+
+    /** Printed also if it is zero: each node is UNKNOWN for a moment after a new leader is elected, and scripts read this field. */
+    private static final FieldDescriptor NODE_STATE =
+            NodeStatus.getDescriptor().findFieldByNumber(NodeStatus.STATE_FIELD_NUMBER);
+
+    private static final JsonFormat.Printer PRINTER = BASE.includingDefaultValueFields(Set.of(NODE_STATE));
 
     private static final Map<String, Character> PLAIN =
             Map.of("003d", '=', "003c", '<', "003e", '>', "0026", '&', "0027", '\'');
@@ -36,7 +43,7 @@ public final class ProtoJson {
     public static String object(Message message, String field, Message part) {
         Set<FieldDescriptor> enums = part.getDescriptorForType().getFields().stream()
                 .filter(one -> one.getType() == FieldDescriptor.Type.ENUM).collect(Collectors.toSet());
-        String value = print(enums.isEmpty() ? PRINTER : PRINTER.includingDefaultValueFields(enums), part);
+        String value = print(enums.isEmpty() ? PRINTER : BASE.includingDefaultValueFields(enums), part);
         String own = object(message);
         return own.substring(0, own.lastIndexOf('\n')) + ",\n" + ('"' + field + "\": " + value).indent(2) + "}";
     }
