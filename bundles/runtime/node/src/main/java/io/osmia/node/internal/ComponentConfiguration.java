@@ -75,7 +75,7 @@ record ComponentConfiguration(Dictionary<String, Object> properties, List<String
         DeclaredSetting attribute = known.get(setting.key());
         if (attribute == null) {
             hints.add(setting.file() + ": there is no setting '" + setting.key() + "' (line " + setting.line()
-                    + "); valid settings: "
+                    + "), but "
                     + known.keySet().stream().filter(key -> !key.equals(FAULT)).collect(Collectors.joining(", ")));
             put(properties, setting.key(), setting.text());
             return;

@@ -109,7 +109,7 @@ public final class Settings implements NodeSettings {
         List<NodeSetting> known = Stream.of(NodeSetting.values()).filter(NodeSetting::isInFile).toList();
         Optional<NodeSetting> setting = known.stream().filter(one -> one.key().equalsIgnoreCase(line.key())).findAny();
         if (setting.isEmpty()) {
-            LOG.warn("settings: {}: there is no setting '{}' (line {}); valid settings: {}", line.file(), line.key(),
+            LOG.warn("settings: {}: there is no setting '{}' (line {}), but {}", line.file(), line.key(),
                     line.line(),
                     known.stream().map(NodeSetting::key).sorted().toList());
         } else if (setting.get().syntax().isFreeText() && !SettingText.word(line.text()).equals(line.text())) {

@@ -129,7 +129,7 @@ class ComponentConfigurationTest {
         ComponentConfiguration values = values("# on\nenabeld = true\n");
 
         assertThat(values.hints()).singleElement().asString()
-                .startsWith(file + ": there is no setting 'enabeld' (line 2); valid settings: enabled, host,"
+                .startsWith(file + ": there is no setting 'enabeld' (line 2), but enabled, host,"
                         + " log.max.bytes")
                 .doesNotContain("settings.fault");
         assertThat(values.faults()).isEmpty();
