@@ -7,6 +7,7 @@ import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -29,9 +30,12 @@ record PinnedImage(Tag tag, String digest) {
             return new Tag(name.substring(0, name.lastIndexOf(':') + 1) + version, auth);
         }
 
+        /** Longer than the leader reads a list of tags. */
+        private static final Duration LIST_TIMEOUT = Duration.ofMinutes(5);
+
         ResolveImageResponse resolve(OsmiaClient client, String suffix, ResolveImageRequest.Builder request) {
             return client.retry(() -> RegistriesGrpc.newBlockingStub(client.channel())
-                    .withDeadlineAfter(OsmiaClient.CALL_TIMEOUT)
+                    .withDeadlineAfter(request.getNewerTagsOnly() ? LIST_TIMEOUT : OsmiaClient.CALL_TIMEOUT)
                     .resolveImage(request.setImage(name + suffix).setRegistryAuth(auth).build()));
         }
     }

@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param plainHttp registries that may be used without TLS, beside those on loopback addresses
  * @param certificateFolders folders with a subfolder of CA certificates for each registry
- * @param timeout for all requests of one call together; a connection has to be established in a third of it
+ * @param timeout for all requests of one call together, or for each page of a list; a connection has to be established in a third of it
  * @param resolved the last answer for each image
  */
 public record RegistryClient(Set<String> plainHttp, List<Path> certificateFolders, Duration timeout,

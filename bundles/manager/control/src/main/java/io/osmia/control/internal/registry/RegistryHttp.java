@@ -23,7 +23,8 @@ final class RegistryHttp implements AutoCloseable {
     private static final int LARGEST_BODY = 4 << 20;
 
     private final HttpClient client;
-    private final long deadline;
+    private final Duration timeout;
+    private long deadline;
 
     RegistryHttp(SSLContext tls, Duration timeout) {
         // The client drops the header Authorization when a redirect leads to another server.
@@ -33,6 +34,12 @@ final class RegistryHttp implements AutoCloseable {
                 .connectTimeout(timeout.dividedBy(3))
                 .sslContext(tls)
                 .build();
+        this.timeout = timeout;
+        renewDeadline();
+    }
+
+    /** Gives the following requests the whole timeout. */
+    void renewDeadline() {
         deadline = System.nanoTime() + timeout.toNanos();
     }
 

@@ -111,6 +111,7 @@ final class RegistrySession {
 
     /** Only the query of the link to the next page is used, so that the credentials go to no other server. */
     Page page(String path) throws RegistryException {
+        http.renewDeadline(); // a list can have hundreds of pages
         HttpResponse<byte[]> response = http.send(request(URI.create(api + path), authorization));
         Matcher next = NEXT_PAGE.matcher(String.join(",", response.headers().allValues("Link")));
         return new Page(Json.object(body(response), "a list of " + api.getAuthority()),

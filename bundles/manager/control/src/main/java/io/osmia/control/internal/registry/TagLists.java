@@ -6,6 +6,7 @@ import io.osmia.model.ImageReference;
 import io.osmia.model.VersionTag;
 import io.osmia.model.VersionTag.Step;
 import io.osmia.wire.osmia.NewerTags;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,10 @@ import java.util.Map;
 /** Finds the later versions of a tag in the list of its repository. */
 final class TagLists {
 
-    private static final int MOST_PAGES = 100;
+    private static final int MOST_PAGES = 1_000;
+
+    /** For all pages together. The tokens of registries usually expire after five minutes. */
+    private static final Duration TIME_LIMIT = Duration.ofMinutes(4);
 
     private TagLists() {}
 
@@ -23,9 +27,14 @@ final class TagLists {
         List<Long> own = numbers(image.tag());
         boolean hasLongerTag = false;
         String query = "n=1000";
+        long start = System.nanoTime();
         for (int pages = 0; !query.isEmpty(); pages++) {
             if (pages == MOST_PAGES) {
                 throw new RegistryException(image.repository() + " has more than " + MOST_PAGES + " pages of tags");
+            }
+            if (System.nanoTime() - start > TIME_LIMIT.toNanos()) {
+                throw new RegistryException("the registry has not listed the tags of " + image.repository() + " within "
+                        + TIME_LIMIT.toMinutes() + " minutes");
             }
             RegistrySession.Page page = registry.page(image.path() + "/tags/list?" + query);
             for (String tag : tags(page)) {

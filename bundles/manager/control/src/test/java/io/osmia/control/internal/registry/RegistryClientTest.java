@@ -24,7 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -207,7 +209,25 @@ class RegistryClientTest {
                 serve(HttpHandlers.of(200, Headers.of("Link", "<?last=x>; rel=next", "Connection", "close"), "{}"));
 
         assertThatThrownBy(() -> client().newerTags(ImageReference.parse(registry + "/app:1").orElseThrow(), ANNA))
-                .hasMessageEndingWith("has more than 100 pages of tags");
+                .hasMessageEndingWith("has more than 1000 pages of tags");
+    }
+
+    @Test
+    void eachPageOfTagsHasItsOwnTimeLimit() throws Exception {
+        Duration timeout = Duration.ofSeconds(6);
+        AtomicInteger pages = new AtomicInteger();
+        String registry = serve(exchange -> {
+            if (pages.incrementAndGet() < 200) {
+                exchange.getResponseHeaders().add("Link", "<?last=x>; rel=next");
+            }
+            LockSupport.parkNanos(timeout.toNanos() / 180); // the registry's latency
+            exchange.getResponseHeaders().add("Connection", "close");
+            send(exchange, 200, "{tags: ['1.0." + pages.get() + "']}");
+        });
+
+        assertThat(new RegistryClient(Set.of(), List.of(), timeout)
+                .newerTags(ImageReference.parse(registry + "/app:1.0.0").orElseThrow(), ANNA).getPatch())
+                .isEqualTo("1.0.200");
     }
 
     @Test
