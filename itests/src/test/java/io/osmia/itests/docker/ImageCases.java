@@ -2,14 +2,27 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.ForwardingClientCall;
+import io.grpc.MethodDescriptor;
+import io.osmia.client.engine.ImageCopy;
+import io.osmia.client.engine.NodeEngines;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Wanted;
+import io.osmia.wire.osmia.EngineInput;
+import io.osmia.wire.swarmkit.ControlGrpc;
+import io.osmia.wire.swarmkit.ListNodesRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +73,56 @@ abstract class ImageCases {
         assertThat(manager.cli("image", "push", "--engine", engine, "shop:1").out())
                 .isEqualTo("n1: present\nn2: present\n");
         assertThat(manager.cli("image", "push", "--engine", engine, "shop:3").err()).contains("has the image shop:3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {OneHost.DOCKER, OneHost.PODMAN})
+    void aNodeGetsOnlyTheLayersThatItLacks(int source) throws Exception {
+        DockerHost builder = host.engine(source);
+        DockerHost target = host.engine(OneHost.DOCKER + OneHost.PODMAN - source);
+        String name = "localhost/layers" + source;
+        String commit = "docker run --name step --network none %s sh -c '%s'; docker commit step %s; docker rm step";
+        builder.sh(commit.formatted(OneHost.IMAGE, "head -c 8000000 /dev/urandom >/large", name + ":1"));
+        builder.sh(commit.formatted(name + ":1", "head -c 200000 /dev/urandom >/new; head -c 2000000 /dev/zero >/zeros",
+                name + ":2"));
+
+        assertThat(bytesToCopy(builder, name + ":1")).isGreaterThan(8_000_000);
+        long second = bytesToCopy(builder, name + ":2");
+
+        if (source == OneHost.DOCKER) {
+            assertThat(second).as("Podman gets them uncompressed").isBetween(2_200_000L, 2_300_000L);
+        } else if (!target.sh("docker info").contains("io.containerd.snapshotter")) {
+            assertThat(second).isBetween(200_000L, 240_000L);
+        }
+        String sums = "docker run --rm --network none " + name + ":2 md5sum /large /new /zeros";
+        assertThat(target.sh(sums)).isEqualTo(builder.sh(sums));
+        assertThat(Long.parseLong(target.sh("docker save " + name + ":2 | wc -c").strip())).isGreaterThan(8_200_000);
+        docker.sh("docker rmi " + name + ":2 " + name + ":1");
+    }
+
+    private long bytesToCopy(DockerHost builder, String image) throws Exception {
+        Path archive = host.dir().resolve("layers.tar");
+        builder.sh("docker save -o " + archive + " " + image);
+        AtomicLong sent = new AtomicLong();
+        Channel counted = ClientInterceptors.intercept(manager.channel(), new ClientInterceptor() {
+            @Override
+            public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options,
+                    Channel next) {
+                return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                    @Override
+                    public void sendMessage(Q message) {
+                        sent.addAndGet(((EngineInput) message).getSerializedSize());
+                        super.sendMessage(message);
+                    }
+                };
+            }
+        });
+        NodeEngines engines = new NodeEngines(counted, ControlGrpc.newBlockingStub(manager.channel())
+                .listNodes(ListNodesRequest.getDefaultInstance()).getNodesList());
+        assertThat(ImageCopy.copy(engines, image, builder.call("GET", "/images/" + image + "/json", "").json(),
+                () -> Files.newInputStream(archive))).map(ImageCopy.Outcome::result)
+                .containsExactlyInAnyOrder(ImageCopy.Result.PRESENT, ImageCopy.Result.COPIED);
+        return sent.get();
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -138,7 +139,7 @@ public final class ImageCopy {
             }
         }
         if (!lacking.isEmpty()) {
-            outcomes.addAll(load(engines.only(lacking::contains), name, archive));
+            outcomes.addAll(loadMissingLayers(engines.only(lacking::contains), name, image, archive));
         }
         outcomes.sort(Comparator.comparing(Outcome::node));
         return outcomes;
@@ -154,6 +155,36 @@ public final class ImageCopy {
                 && created(copy).equals(created(image));
     }
 
+    /** A node that fails gets the whole image next, since it may have removed a layer meanwhile. */
+    private static List<Outcome> loadMissingLayers(NodeEngines engines, String name, JsonElement image, Archive archive)
+            throws IOException {
+        Map<Node, Integer> shared = SavedImage.fits(GoJson.number(image, "Size"))
+                ? SharedLayers.of(engines, name, image)
+                : Map.of();
+        if (shared.isEmpty()) {
+            return load(engines, name, archive);
+        }
+        try (InputStream in = archive.open(); SavedImage saved = new SavedImage(in)) {
+            List<Outcome> outcomes = new ArrayList<>();
+            Set<Node> lacking = new HashSet<>(engines.nodes());
+            for (int layers : Set.copyOf(shared.values())) {
+                NodeEngines group = engines.only(node -> shared.getOrDefault(node, 0) == layers);
+                List<Outcome> ofGroup = load(group, name, () -> saved.without(layers));
+                for (int i = 0; i < ofGroup.size(); i++) {
+                    if (ofGroup.get(i).result() == Result.COPIED) {
+                        outcomes.add(ofGroup.get(i));
+                        lacking.remove(group.nodes().get(i));
+                    }
+                }
+            }
+            if (!lacking.isEmpty()) {
+                outcomes.addAll(load(engines.only(lacking::contains), name, () -> saved.without(0)));
+            }
+            return outcomes;
+        }
+    }
+
+    /** Returns the outcomes in the order of the nodes. */
     private static List<Outcome> load(NodeEngines engines, String name, Archive archive) throws IOException {
         Set<Node> misnamed = ConcurrentHashMap.newKeySet();
         Map<Node, String> unpacking = new ConcurrentHashMap<>();
@@ -167,7 +198,9 @@ public final class ImageCopy {
             }
         };
         List<Outcome> outcomes = new ArrayList<>();
-        try (InputStream in = archive.open()) {
+        // Podman 4.3 fails to load any compressed archive.
+        boolean compresses = engines.nodes().stream().noneMatch(node -> NodeEngines.kind(node).equals("podman"));
+        try (InputStream in = compresses ? new GzipStream(archive.open()) : archive.open()) {
             for (EngineReply reply : engines.stream(
                     EngineCall.request("", "POST", "/images/load").addQuery(EngineCall.pair("quiet", "1")), in,
                     names)) {
