@@ -35,7 +35,8 @@ class DataUpgradeIT {
 
     private static final String WRITER =
             "test -e /data/rows || echo saved >/data/rows; trap exit TERM; sleep 9999 & wait";
-    private static final String LOSS = "without its data, which is in volume loose on node n1";
+    private static final String LOST_COPY = "in volume loose on node n1";
+    private static final String LOSS = "without its data, which is " + LOST_COPY;
 
     @TempDir(factory = OnDisk.class)
     private Path dir;
@@ -136,7 +137,9 @@ class DataUpgradeIT {
             for (ThrowingConsumer<HostCluster> step : steps) {
                 step.accept(cluster);
                 hosts.awaitOutput("volume local", "moved.1 moved n2 n1");
-                hosts.awaitOutput("status", LOSS);
+                // The leader writes this sentence, and may still have the former release.
+                assertThat(hosts.awaitOutput("status", LOST_COPY))
+                        .containsPattern("without its data, which (is|are) " + LOST_COPY);
                 assertThat(taskIds(cluster)).isEqualTo(tasks);
             }
             HostCluster.await("the old records are gone", () -> cluster.manager().control()
