@@ -89,9 +89,11 @@ abstract class ImageCases {
         assertThat(bytesToCopy(builder, name + ":1")).isGreaterThan(8_000_000);
         long second = bytesToCopy(builder, name + ":2");
 
-        if (source == OneHost.DOCKER) {
+        // containerd's store saves compressed layers, and needs all of them when it loads an image.
+        boolean hasContainerd = host.engine(OneHost.DOCKER).sh("docker info").contains("io.containerd.snapshotter");
+        if (source == OneHost.DOCKER && !hasContainerd) {
             assertThat(second).as("Podman gets them uncompressed").isBetween(2_200_000L, 2_300_000L);
-        } else if (!target.sh("docker info").contains("io.containerd.snapshotter")) {
+        } else if (source == OneHost.DOCKER || !hasContainerd) {
             assertThat(second).isBetween(200_000L, 240_000L);
         }
         String sums = "docker run --rm --network none " + name + ":2 md5sum /large /new /zeros";
