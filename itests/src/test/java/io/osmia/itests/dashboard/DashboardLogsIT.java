@@ -114,6 +114,20 @@ class DashboardLogsIT {
     }
 
     @Test
+    void followingKeepsItsTailIfTheLastLineIsUnfinished() throws Exception {
+        create("--name prompt", "seq 100; printf unfinished; exec sleep 1000");
+        awaitOutput("service logs prompt", "unfinished");
+        Process following = new ProcessBuilder(Distribution.launcher(), "--socket", node.socket().toString(), "service",
+                "logs", "--follow", "--tail", "1", "prompt").start();
+        try {
+            assertThat(following.inputReader().readLine()).endsWith(" 100");
+        } finally {
+            following.destroyForcibly();
+            osmia("service rm prompt");
+        }
+    }
+
+    @Test
     void aHugeLineIsCutInTheExplanationOfATask() {
         create("--name huge --restart-condition none",
                 "head -c 40000000 /dev/zero | tr '\\0' x; echo; echo fatal; exit 1");

@@ -178,7 +178,9 @@ final class LogPublisher implements AutoCloseable {
                 .build();
         OutputRequest request = request(tail);
         AtomicBoolean readsExisting = new AtomicBoolean(!options.getFollow() || request.tail() != 0);
+        AtomicBoolean hasLines = new AtomicBoolean();
         Predicate<OutputLine> sink = line -> {
+            hasLines.set(true);
             boolean comesAgain = options.getFollow() && readsExisting.get() && line.position().isEmpty();
             return comesAgain || lane.add(message(context, line));
         };
@@ -189,7 +191,7 @@ final class LogPublisher implements AutoCloseable {
                 if (readsExisting.get()) {
                     reading.read(request);
                     readsExisting.set(false);
-                    request = request.last(-1); // if there was no line, all are new
+                    request = hasLines.get() ? request : request.last(-1); // if there was no line, all are new
                 }
                 lane.caughtUp();
                 if (options.getFollow()) {
