@@ -91,9 +91,10 @@ final class ContainerLog implements TaskLog {
         tailEnd = end;
         long head = Math.min(OutputHead.of(path), end);
         long start = end;
-        for (long size = BLOCK; !findTail(count, start, end, start == head, withUnfinished) && start > head; size *=
-                4) {
+        long size = BLOCK;
+        while (!findTail(count, start, end, start == head, withUnfinished) && start > head) {
             start = Math.max(head, end - size);
+            size *= 4;
         }
         discarded = 0;
         seekPosition();
