@@ -3,6 +3,7 @@ package io.osmia.client.engine;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
+import io.osmia.wire.engine.EngineInfo;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;
@@ -58,7 +59,7 @@ final class SharedLayers {
     }
 
     private static boolean hasLayerStore(JsonElement info) {
-        return info.isJsonObject() && !GoJson.member(info, "DriverStatus").toString().contains("io.containerd.");
+        return info.isJsonObject() && !EngineInfo.hasContainerdStore(info);
     }
 
     private static List<String> layers(JsonElement image) {

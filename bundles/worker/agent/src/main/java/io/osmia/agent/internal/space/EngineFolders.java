@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.space;
 
 import com.google.gson.JsonElement;
+import io.osmia.wire.engine.EngineInfo;
 import io.osmia.wire.engine.GoJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +42,7 @@ record EngineFolders(Path data, Path images) {
     /** A containerd that Docker has started itself is inside Docker's folder. Older engines do not name the socket. */
     private static boolean usesSystemsContainerd(JsonElement info, Path data) {
         String socket = GoJson.text(GoJson.member(info, "Containerd"), "Address");
-        return GoJson.member(info, "DriverStatus").toString().contains("containerd")
+        return EngineInfo.hasContainerdStore(info)
                 && (socket.isEmpty() ? data.startsWith("/var/lib/docker")
                         : socket.matches("(unix://)?(/var)?/run/containerd/containerd\\.sock"));
     }
