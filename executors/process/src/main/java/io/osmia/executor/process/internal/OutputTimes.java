@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The times of a plain process's output. The process writes directly to its two files, so it depends on no other program. The
+ * The times of a plain process's output. Its supervisor only copies the two streams to their files. The
  * node appends a {@link Mark} to a third file whenever one of them has grown. Thread-safe.
  */
 final class OutputTimes {

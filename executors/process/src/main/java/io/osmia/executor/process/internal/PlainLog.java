@@ -41,7 +41,7 @@ final class PlainLog implements TaskLog {
 
     private static final int MARKS_PER_READ = 256;
     private static final String TRUNCATED = "osmia: earlier lines are missing: the task has overwritten its log,"
-            + " as '>/dev/stderr' does; use '>&2' instead";
+            + " as '>/dev/stderr' does; restart the task to prevent that";
 
     private final String taskId;
     private final OutputTimes times;

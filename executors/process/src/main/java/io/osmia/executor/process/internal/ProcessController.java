@@ -61,11 +61,9 @@ final class ProcessController implements TaskController, ExitNotice {
             host.users().become(spec.user());
             Commands.check(spec);
             boolean others = !spec.user().isEmpty() && host.users().root();
-            host.files().prepare(id, file -> {
-                // The task's user has to own the output files, so that the task can open /dev/stdout and /dev/stderr as
-                // in a container.
+            host.files().prepare(id, work -> {
                 if (others) {
-                    host.own(file, spec.user());
+                    host.own(work, spec.user());
                 }
             });
         } catch (IOException e) {

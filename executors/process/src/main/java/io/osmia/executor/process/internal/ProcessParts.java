@@ -23,7 +23,7 @@ record ProcessParts(
         return support.isolates();
     }
 
-    /** Changes the owner of a file or folder to the user of a task. */
+    /** Changes the owner of a folder to the user of a task. */
     void own(Path folder, String user) throws IOException {
         String name = user.contains(":") ? user.substring(0, user.indexOf(':')) : user;
         if (Character.isDigit(name.charAt(0))) {

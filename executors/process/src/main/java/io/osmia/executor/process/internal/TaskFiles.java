@@ -94,7 +94,7 @@ record TaskFiles(Path root) {
         return folder(taskId).resolve("times");
     }
 
-    /** Exists if the task has truncated its output. */
+    /** Exists if the task has truncated its output. Tasks that 1.3.0 has started can do that: they write to the files without a pipe. */
     Path truncated(String taskId) {
         return folder(taskId).resolve("truncated");
     }
@@ -131,10 +131,10 @@ record TaskFiles(Path root) {
         return root.resolve("exit");
     }
 
-    /** Changes the owner of a file or folder. */
+    /** Changes the owner of the working directory. */
     @FunctionalInterface
     interface Owning {
-        void own(Path file) throws IOException;
+        void own(Path folder) throws IOException;
     }
 
     /**
@@ -148,9 +148,7 @@ record TaskFiles(Path root) {
             Files.createDirectories(made, PosixFilePermissions.asFileAttribute(OWNER));
             owning.own(made);
             for (boolean stderr : new boolean[] {false, true}) {
-                Path output = output(taskId, stderr);
-                Files.write(output, new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-                owning.own(output);
+                Files.write(output(taskId, stderr), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             }
             AtomicFiles.rename(made, work(taskId));
         } catch (IOException e) {

@@ -117,11 +117,24 @@ class ProcessFaultsTest {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
         ExecutorTask task = withUser(
                 task("sh", "-c",
-                        "echo x >f && pwd >/dev/null && echo out >/dev/stdout; ls .. ../.. ../../.. 2>/dev/null"
-                                + " || echo closed"),
+                        "echo first; echo x >f && pwd >/dev/null && echo out >/dev/stdout && : >/dev/stderr || exit;"
+                                + " ls .. ../.. ../../.. 2>/dev/null || echo closed"),
                 "nobody");
         started(task).await();
-        assertThat(output(task)).containsExactly("out", "closed");
+        assertThat(output(task)).containsExactly("first", "out", "closed");
+    }
+
+    @Test
+    void aFullDiskDoesNotKillATaskThatWrites() throws Exception {
+        ExecutorTask task = task("head", "-c", "300000", "/dev/zero");
+        TaskController controller = controller(task);
+        controller.prepare();
+        Files.delete(files.output(task.id(), false));
+        Files.createSymbolicLink(files.output(task.id(), false), Path.of("/dev/full"));
+
+        controller.start();
+
+        assertThat(controller.await().code()).hasValue(0);
     }
 
     @Test

@@ -123,9 +123,27 @@ class TaskLogTest {
                 .containsExactly("first", "second");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"PLAIN", "ISOLATED"})
+    void openingTheStreamsByTheirPathsKeepsTheLog(Settings.Mode mode) throws Exception {
+        start(mode, "echo out; echo err >&2; echo reopened >/dev/stdout; echo both | tee /dev/stderr");
+        controller.await();
+
+        assertThat(read(OutputRequest.ALL)).containsExactlyInAnyOrder("out", "err", "reopened", "both", "both");
+    }
+
+    @Test
+    void theLastLineIsThereAtTheExitAlthoughAChildKeepsTheStreamsOpen() throws Exception {
+        start(Settings.Mode.PLAIN, "setsid sleep 1000 & seq 200000; exit 3");
+
+        assertThat(controller.await().code()).hasValue(3);
+        assertThat(read(OutputRequest.ALL.last(1))).containsExactly("200000");
+    }
+
+    /** The task opens the file itself, as one of 1.3.0 does through /dev/stdout. */
     @Test
     void aLogThatItsTaskHasOverwrittenSaysSo() throws Exception {
-        start(Settings.Mode.PLAIN, "echo a long line; until [ -e go ]; do sleep 0.1; done; echo new >/dev/stdout");
+        start(Settings.Mode.PLAIN, "echo a long line; until [ -e go ]; do sleep 0.1; done; echo new >../stdout");
         Awaitility.await().until(() -> !read(OutputRequest.ALL).isEmpty());
         Files.createFile(new TaskFiles(root.resolve("process")).work(task.id()).resolve("go"));
         controller.await();
