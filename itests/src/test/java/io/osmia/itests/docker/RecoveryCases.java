@@ -4,12 +4,15 @@ import static io.osmia.itests.docker.OneHost.DOCKER;
 import static io.osmia.itests.docker.OneHost.PODMAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.cluster.PluginJars;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.model.ContainerTasks;
+import io.osmia.wire.osmia.ListSlotVolumesRequest;
+import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.swarmkit.ListTasksRequest;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -124,7 +127,11 @@ abstract class RecoveryCases {
     @LongTest
     void onlyAContainerThatAsksForItLeavesALostNode() throws Throwable {
         run("mobile", "-e constraint:node==~n2 -e reschedule:on-node-failure");
-        run("fixed", "-e constraint:node==n2");
+        run("fixed", "-e constraint:node==n2 -v ofcontainer:/data");
+        host.engine(PODMAN).sh("docker volume create ofmachine");
+        HostCluster.await("the node has reported its volumes", () -> LocalVolumesGrpc.newBlockingStub(cluster.manager().channel())
+                .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getVolumesList().stream()
+                .anyMatch(volume -> volume.getName().equals("ofmachine")));
         run("unwanted", "-e constraint:node==n2");
         awaitList("n2/fixed running", "n2/mobile running", "n2/unwanted running");
 
@@ -133,6 +140,13 @@ abstract class RecoveryCases {
         cluster.whileStopped(PODMAN, () -> {
             awaitList("n2/fixed unreachable", "n2/mobile unreachable", "n2/unwanted unreachable");
             docker.sh("docker rm -f unwanted");
+            String create = "docker create -v %s:/data " + OneHost.IMAGE + " true";
+            for (String volume : List.of("ofcontainer", "ofmachine")) {
+                assertThat(docker.failure("docker volume create " + volume + "; " + create.formatted(volume)))
+                        .contains("volume " + volume + " is on node n2, which does not answer");
+            }
+            assertThat(docker.failure(create.formatted("fresh"))).contains("docker volume create fresh");
+            docker.sh("docker volume create fresh; docker rm $(" + create.formatted("fresh") + "); docker volume rm fresh");
             cluster.on(DOCKER).kill();
             cluster.on(DOCKER).launch();
             awaitList("n1/mobile running", "n2/fixed unreachable");
@@ -144,5 +158,6 @@ abstract class RecoveryCases {
         HostCluster.await("the former containers are gone", () -> host.engine(PODMAN)
                 .sh("docker ps -a --filter label=recovered --format {{.Names}}").equals("fixed"));
         docker.sh("docker kill mobile fixed; docker wait mobile fixed; docker rm mobile fixed");
+        docker.sh("docker volume rm ofcontainer ofmachine");
     }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Finds the existing service that has its files in a volume, even while it has no task. Such a volume is in use (rule 4.9.20). */
 final class VolumeOwners {
@@ -40,10 +41,11 @@ final class VolumeOwners {
         this.view = view;
     }
 
-    /** The volumes of the node that belong to a service, and those of images that have files. */
+    /** The volumes of the node with their services, except those of images that have neither files nor a service. */
     List<OwnedVolume> on(String nodeId) {
-        Set<String> names = new TreeSet<>();
-        ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList().forEach(volume -> names.add(volume.getName()));
+        Set<String> reported = ReportedVolumes.REPORTS.get(view, nodeId).getVolumesList().stream()
+                .map(NodeVolume::getName).collect(Collectors.toSet());
+        Set<String> names = new TreeSet<>(reported);
         DataRecord.copiesOn(view, nodeId).forEach(copy -> names.add(copy.name()));
         List<OwnedVolume> owned = new ArrayList<>();
         for (ImageVolumes.Found found : ImageVolumes.on(view, nodeId)) {
@@ -56,8 +58,11 @@ final class VolumeOwners {
             }
         }
         for (String name : names) {
-            of(nodeId, name).ifPresent(service -> owned
-                    .add(OwnedVolume.newBuilder().setNodeId(nodeId).setName(name).setService(service).build()));
+            Optional<String> service = of(nodeId, name);
+            if (service.isPresent() || reported.contains(name)) {
+                owned.add(OwnedVolume.newBuilder().setNodeId(nodeId).setName(name).setService(service.orElse(""))
+                        .build());
+            }
         }
         return owned;
     }

@@ -24,10 +24,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
@@ -83,8 +85,11 @@ public final class LocalVolumes {
         }
     }
 
-    /** @param unreachable the names of the nodes that have not answered */
-    record Listing(List<Copy> copies, List<String> unreachable) {
+    /**
+     * @param answered the ids of the nodes that have listed their volumes
+     * @param unreachable the names of the other nodes with an engine
+     */
+    record Listing(List<Copy> copies, Set<String> answered, List<String> unreachable) {
 
         /** The volumes with this name; its placeholders if it has no node yet. */
         List<Copy> named(String name) {
@@ -105,6 +110,7 @@ public final class LocalVolumes {
     /** @param dangling the value of that filter; empty for all volumes */
     Listing listing(String dangling, Duration grace) throws IOException {
         List<Copy> copies = new ArrayList<>();
+        Set<String> answered = new HashSet<>();
         List<String> unreachable = new ArrayList<>();
         EngineRequest.Builder request = EngineCall.request("", "GET", "/volumes");
         if (!dangling.isEmpty()) {
@@ -112,6 +118,7 @@ public final class LocalVolumes {
         }
         for (EngineReply reply : askIfAllowed(request, grace)) {
             if (reply.isOk()) {
+                answered.add(reply.node().getId());
                 GoJson.list(reply.json(), "Volumes")
                         .forEach(volume -> copies.add(new Copy(reply.node(), volume.getAsJsonObject())));
             } else {
@@ -119,10 +126,10 @@ public final class LocalVolumes {
             }
         }
         if (dangling.equals("true")) {
-            Function<Copy, Optional<String>> owners = owners(new Listing(copies, unreachable));
+            Function<Copy, Optional<String>> owners = owners(new Listing(copies, answered, unreachable));
             copies.removeIf(copy -> owners.apply(copy).isPresent());
         }
-        return new Listing(copies, unreachable);
+        return new Listing(copies, answered, unreachable);
     }
 
     /** Finds the service that has its data in a volume. */
@@ -150,7 +157,7 @@ public final class LocalVolumes {
                 EngineReplies.GRACE);
         List<JsonObject> shown = new ArrayList<>();
         listing.copies().stream().collect(Collectors.groupingBy(Copy::name)).forEach((name, all) -> {
-            List<Copy> copies = new Listing(all, List.of()).named(name);
+            List<Copy> copies = new Listing(all, Set.of(), List.of()).named(name);
             for (Copy copy : copies.getFirst().isPlaceholder() ? copies.subList(0, 1) : copies) {
                 shown.add(copy.shown());
                 if (copies.size() > 1 && !copy.isPlaceholder()) {

@@ -53,11 +53,6 @@ final class VolumePlacement {
             created.getOutcomeBuilder().addAllWarnings(warnings);
             for (String name : created.hasContainer() ? names : List.<String>of()) {
                 volumes.removePlaceholders(listing, name);
-                if (listing.named(name).stream().allMatch(Copy::isPlaceholder) && !listing.unreachable().isEmpty()) {
-                    created.getOutcomeBuilder().addWarnings("volume " + name + " is new and empty; "
-                            + String.join(", ", listing.unreachable())
-                            + " did not answer, and may have an existing volume of this name with your data");
-                }
             }
             return created.build();
         } finally {

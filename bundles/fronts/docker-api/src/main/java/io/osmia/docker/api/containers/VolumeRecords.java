@@ -1,5 +1,6 @@
 package io.osmia.docker.api.containers;
 
+import io.osmia.client.NodeName;
 import io.osmia.client.OsmiaClient;
 import io.osmia.docker.api.containers.LocalVolumes.Copy;
 import io.osmia.docker.api.containers.LocalVolumes.Listing;
@@ -15,10 +16,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** What the cluster's records of local data mean for a new container (rule 4.9.12). */
-record VolumeRecords(List<LocalData> all, List<OwnedVolume> owned, Listing listing) {
+/**
+ * What the cluster's records of local data mean for a new container (rule 4.9.12).
+ *
+ * @param nodeName finds the name of a node by its id
+ */
+record VolumeRecords(List<LocalData> all, List<OwnedVolume> owned, Listing listing, UnaryOperator<String> nodeName) {
 
     /** A hard rule with one value, such as {@code constraint:node==n1}. */
     private static final Pattern PIN = Pattern.compile("(constraint:[^=!]+|affinity:container)==[^~/*][^*]*");
@@ -27,7 +34,8 @@ record VolumeRecords(List<LocalData> all, List<OwnedVolume> owned, Listing listi
         var leader =
                 LocalVolumesGrpc.newBlockingStub(client.channel()).withDeadlineAfter(30, TimeUnit.SECONDS);
         ListSlotVolumesResponse known = leader.listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance());
-        return new VolumeRecords(known.getDataList(), known.getVolumesList(), listing);
+        return new VolumeRecords(known.getDataList(), known.getVolumesList(), listing,
+                id -> client.nodes().find(id).map(NodeName::of).orElse(id));
     }
 
     /** The name of a service that has its data in this volume, even while it has no container. */
@@ -51,17 +59,40 @@ record VolumeRecords(List<LocalData> all, List<OwnedVolume> owned, Listing listi
 
     /**
      * A container can neither wait nor have a problem, so it is refused where a task with the policy stay would wait. By a constraint
-     * the user chooses a copy, for example to look at it.
+     * the user chooses one of two conflicting copies, for example to look at it.
      *
      * @return a warning
      */
     Optional<String> check(String name, List<String> constraints) throws HttpException {
+        if (isNew(name)) {
+            refuseIfOnSilentNode(name);
+        }
         Optional<String> question = openQuestion(name);
         if (question.isPresent() && constraints.stream().noneMatch(PIN.asMatchPredicate())) {
             throw new HttpException(409,
                     question.get() + "; with '-e constraint:node==NODE' the container takes the volume of that node");
         }
         return question.or(() -> formerFiles(name));
+    }
+
+    /** An engine would create the volume empty. The leader knows no volumes with a driver, so a silent node may have any name. */
+    private void refuseIfOnSilentNode(String name) throws HttpException {
+        Stream<String> recorded = named(name).stream()
+                .filter(copy -> !copy.getFormer() && copy.getState() != State.LOST).map(LocalData::getNodeId);
+        Stream<String> reported =
+                owned.stream().filter(volume -> volume.getName().equals(name)).map(OwnedVolume::getNodeId);
+        Optional<String> holder =
+                Stream.concat(recorded, reported).filter(node -> !listing.answered().contains(node)).findFirst();
+        if (holder.isPresent()) {
+            throw new HttpException(409, "volume " + name + " is on node " + holder.map(nodeName).get()
+                    + ", which does not answer; start that node and its engine, or use another name."
+                    + " If the machine is lost, remove it with 'osmia node rm'");
+        }
+        if (listing.named(name).isEmpty() && !listing.unreachable().isEmpty()) {
+            throw new HttpException(409, "volume " + name + " may be on " + String.join(" or ", listing.unreachable())
+                    + ", which does not answer; start that node, or run 'docker volume create " + name
+                    + "' if the volume is new");
+        }
     }
 
     private Optional<String> openQuestion(String name) {
@@ -71,12 +102,6 @@ record VolumeRecords(List<LocalData> all, List<OwnedVolume> owned, Listing listi
                         .of("volume " + name + " has conflicting copies; see 'osmia volume local', and choose"
                                 + " one with 'osmia volume release " + copy.getMissedBy(0)
                                 + " NODE'; if that service is removed, deploy it again first");
-            }
-            if (copy.getState() == State.CURRENT && copy.getUsersCount() > 0 && !listing.unreachable().isEmpty()
-                    && isNew(name)) {
-                return Optional
-                        .of("volume " + name + " has the data of " + copy.getUsers(0) + " on node " + copy.getNodeId()
-                                + ", which does not answer; start that node, or use another name");
             }
         }
         return Optional.empty();
