@@ -43,6 +43,11 @@ class ProtectionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             runtime: runsc                                 | cannot have 'runtime'
+            gpus: all                                      | resource:gpu
+            deploy: {resources: {reservations: {devices: [{capabilities: [gpu]}]}}} | resource:gpu
+            pre_stop: [{command: save}]                    | cannot have 'pre_stop'
+            volume_driver: nfs                             | give each volume a 'driver'
+            networks: {default: {interface_name: a}}       | cannot have 'interface_name'
             network_mode: service:vpn                      | cannot have 'network_mode: service:vpn'
             labels: {osmia.port-addresses: 127.0.0.1}      | under deploy.labels
             labels: [osmia.backup=@daily]                  | under deploy.labels
@@ -60,6 +65,25 @@ class ProtectionsTest {
             folder.compose = compose;
             assertThat(folder.problems(StackFolder.service(line))).startsWith("a.yml, line 4: ").contains(problem);
         }
+    }
+
+    @Test
+    void aStackFileIgnoresOnlyWhatDockerAccepts() {
+        ServiceSpec spec = folder.spec("scale: 3\nmem_reservation: 1m\nmac_address: '02:00:00:00:00:01'");
+
+        assertThat(spec.getReplicated().getReplicas()).isEqualTo(3);
+        assertThat(spec.getTask().getResources().getReservations().getMemoryBytes()).isEqualTo(1 << 20);
+        assertThat(folder.warnings).singleElement().asString().contains("mac_address").doesNotContain("scale");
+        assertThat(folder.problems(StackFolder.service("volumes_from: [db]"))).contains("needs --compose");
+    }
+
+    @Test
+    void aLaterFileOrAProfileTakesARefusedKeyAway() {
+        Path base = folder.write("a.yml",
+                "services: {web: {image: a, gpus: all}, train: {image: a, profiles: [a], gpus: all}}");
+
+        assertThat(folder.read(base, folder.write("b.yml", "services: {web: {gpus: !reset null}}")).services())
+                .hasSize(1);
     }
 
     @Test

@@ -84,7 +84,7 @@ public final class ComposeFiles {
             merged = merged.put("name", project);
             Keys.checkCompose(merged, findings);
         } else {
-            Keys.checkProtections(merged, findings);
+            Keys.checkStack(merged, findings);
         }
         UnsetVariables.check(merged, findings);
         findings.throwIfAny();

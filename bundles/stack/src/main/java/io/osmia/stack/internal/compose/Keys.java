@@ -102,9 +102,17 @@ final class Keys {
             Set.of("cpus", "mem_limit", "pids_limit", "network_mode", "security_opt",
                     "runtime", "userns_mode", "cpu_quota");
 
-    private static final String GPUS = "gpus";
+    /** Docker refuses a stack file with one of these, so nobody relies on their being ignored. Every mode applies them. */
+    private static final Set<String> AMOUNTS = Set.of("scale", "mem_reservation");
 
-    /** Those that Compose mode refuses, with the alternative. All others are harmless. */
+    /** Compose mode refuses these. {@code docker stack deploy} accepts them, and its files have to keep working. */
+    private static final Set<String> OF_DOCKER_FILES = Set.of("ipv4_address", "ipv6_address", "mac_address",
+            "external_links", "cgroupns_mode", "credential_spec");
+
+    private static final String GPUS = "gpus";
+    private static final String VOLUMES_FROM = "volumes_from";
+
+    /** Those that are refused, with the alternative. All others are harmless. */
     private static final Map<String, String> ALTERNATIVES = Map.of(
             "ipv4_address ipv6_address link_local_ips mac_address interface_name",
             "tasks have no fixed addresses or interfaces; remove it, and reach the service by its name",
@@ -132,8 +140,7 @@ final class Keys {
     /** The document without extensions ({@code x-...}) and without the keys that have no effect. */
     static Value effective(Value document, Findings findings) {
         return new Keys(findings, (path, entry) -> {
-            if (PROTECTIONS.contains(entry.key())
-                    && !(entry.key().equals("userns_mode") && "host".equals(entry.content()))) {
+            if (isAppliedOrRefused(path, entry)) {
                 return true;
             }
             if (entry.key().equals("include")) {
@@ -145,6 +152,16 @@ final class Keys {
             }
             return false;
         }).effective(document, "");
+    }
+
+    /** Whether a stack file keeps a key that Compose files have. */
+    private static boolean isAppliedOrRefused(String path, Value entry) {
+        String key = entry.key();
+        if (OF_DOCKER_FILES.contains(key) || (key.equals("userns_mode") && "host".equals(entry.content()))) {
+            return false;
+        }
+        return PROTECTIONS.contains(key) || AMOUNTS.contains(key) || key.equals(VOLUMES_FROM)
+                || alternative(path, entry).isPresent();
     }
 
     /** The document without extensions. */
@@ -165,11 +182,16 @@ final class Keys {
         }).effective(document, "");
     }
 
-    /** The same for a stack file, in which only the protections are left. */
-    static void checkProtections(Value document, Findings findings) {
-        document.get("services").map().values().stream()
-                .flatMap(service -> PROTECTIONS.stream().sorted().map(service::get)).filter(Value::isSet)
-                .forEach(entry -> alternative(SERVICE, entry).ifPresent(advice -> refuse(entry, advice, findings)));
+    /** The same for a stack file, which has only the keys left that are applied or refused. */
+    static void checkStack(Value document, Findings findings) {
+        new Keys(findings, (path, entry) -> {
+            if (entry.isSet() && entry.key().equals(VOLUMES_FROM)) {
+                findings.add(entry.problem("'volumes_from' needs --compose; or list the mounts under 'volumes'"));
+            } else if (entry.isSet()) {
+                alternative(path, entry).ifPresent(advice -> refuse(entry, advice, findings));
+            }
+            return false;
+        }).effective(document, "");
     }
 
     private static void refuse(Value entry, String alternative, Findings findings) {

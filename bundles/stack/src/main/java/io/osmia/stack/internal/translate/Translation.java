@@ -27,7 +27,7 @@ public final class Translation {
         return withoutUnused(withoutUnused(result, "secrets"), "configs");
     }
 
-    /** Translates only the keys that confine a task, which a stack file may have too. */
+    /** Translates only the keys that confine or size a service, which a stack file may have too. */
     public static Value ofProtections(Value stack, Namespace namespace, StackInput input, Findings findings) {
         Value result = new NetworkKeys(namespace, input, findings)
                 .confine(stack.change("services", services -> services.changeEach(ContainerKeys::withLimits)));
