@@ -2,6 +2,7 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.gson.JsonObject;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.network.HostCluster;
@@ -167,6 +168,27 @@ abstract class CommandCases {
         docker.sh("docker stack rm app");
         assertThat(docker.sh("docker network ls -q --filter name=app_; docker secret ls -q --filter name=app_"))
                 .isEmpty();
+    }
+
+    @Test
+    void aDeploymentOfDockerKeepsTheAddressOfAPortAndTheStartOrder() throws Exception {
+        String text = """
+                version: "3.8"
+                services:
+                  db: {image: IMAGE, ports: ["127.0.0.1:5432:5432"], deploy: {replicas: 0}}
+                  web: {image: IMAGE, depends_on: [db], deploy: {replicas: 0}}
+                """.replace("IMAGE", IMAGE);
+        Path file = Files.writeString(dir.resolve("private.yml"), text);
+        assertThat(cluster.manager().cli("stack", "deploy", "--detach", "-c", file.toString(), "private").code()).isZero();
+        String deploy = "docker stack deploy --resolve-image never -c " + file + " private";
+
+        docker.sh(deploy);
+        Files.writeString(file, text.replace(":5432:", ":5433:"));
+        assertThat(docker.failure(deploy)).contains("set the service label osmia.port-addresses");
+
+        assertThat(docker.sh("docker service inspect -f '{{.Spec.Labels}}' private_db private_web"))
+                .contains("osmia.port-addresses:127.0.0.1:5432", "osmia.depends-on:private_db");
+        docker.sh("docker stack rm private");
     }
 
     @Test

@@ -138,14 +138,16 @@ final class ServiceRoutes {
         UpdateServiceRequest.Builder update =
                 UpdateServiceRequest.newBuilder().setServiceVersion(request.objectVersion("service"));
         Service service = request.latest(OsmiaClient::services);
+        OsmiaClient latest = request.client().linearizable();
+        JsonArray warned = new JsonArray();
         switch (request.parameter("rollback")) {
-            case "", "none" -> update.setSpec(changedSpec(request, body, service));
+            case "", "none" -> update.setSpec(KeptLabels.of(service.getSpec(), changedSpec(request, body, service),
+                    name -> latest.services().find(name).isPresent(), warned::add));
             case "previous" -> update.setSpec(service.getSpec()).setRollback(UpdateServiceRequest.Rollback.PREVIOUS);
             default -> throw new HttpException(400,
                     "unrecognized rollback option " + request.parameter("rollback") + "; use previous");
         }
         requireExternalVolumes(request, service.getSpec(), update.getSpec());
-        JsonArray warned = new JsonArray();
         request.control().withInterceptors(PolicyWarnings.to(warned::add))
                 .updateService(update.setServiceId(service.getId()).build());
         JsonObject answer = warnings(update.getSpec(), warned);
