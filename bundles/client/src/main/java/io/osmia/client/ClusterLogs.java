@@ -3,6 +3,7 @@ package io.osmia.client;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.osmia.client.logs.SeenLines;
 import io.osmia.model.MissingOutput;
 import io.osmia.model.TaskFacts;
 import io.osmia.wire.KnownTexts;
@@ -133,8 +134,7 @@ final class ClusterLogs {
         if (message.hasTimestamp()) {
             copy.setTimestamp(message.getTimestamp());
         }
-        LogLine line = copy.build();
-        return !seen.isNew(line) || query.deliver(line);
+        return !seen.isNew(message) || query.deliver(copy.build());
     }
 
     private LogGap gap(String text, String nodeId) {

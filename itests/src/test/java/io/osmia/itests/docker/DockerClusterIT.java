@@ -2,6 +2,7 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
@@ -35,6 +36,7 @@ class DockerClusterIT {
     Path dir;
 
     private Cluster cluster;
+    private Node leader;
     private DockerHost docker;
 
     @BeforeEach
@@ -46,7 +48,8 @@ class DockerClusterIT {
             }
         }
         cluster = Cluster.in(dir);
-        docker = DockerHost.of(cluster.found("one", "--hostname", "one"));
+        leader = cluster.found("one", "--hostname", "one");
+        docker = DockerHost.of(leader);
     }
 
     @AfterEach
@@ -67,6 +70,19 @@ class DockerClusterIT {
                 docker service scale web=2
                 """);
         await("the output", () -> follower.sh("docker service logs --raw web").equals("up\nup"));
+        Path followed = dir.resolve("followed");
+        Process following = new ProcessBuilder(DockerHost.COMMAND, "-H", "unix://" + follower.socket(), "service", "logs", "-f", "--raw", "web")
+                .redirectErrorStream(true).redirectOutput(followed.toFile()).start();
+        try {
+            await("the lines are followed", () -> Files.readString(followed).equals("up\nup\n"));
+            leader.kill();
+            leader.launch();
+            await("a leader takes the update", () -> follower.attempt("docker service update -d --replicas 3 --args 'sh -c \"echo new; exec sleep 1000\"' web").code() == 0);
+            await("the output continues", () -> !following.isAlive() || Files.readString(followed).endsWith("new\nnew\nnew\n"));
+            assertThat(followed).hasContent("up\nup\nnew\nnew\nnew\n");
+        } finally {
+            following.destroyForcibly();
+        }
         follower.sh("docker service rm web");
 
         docker.sh("docker node demote two");

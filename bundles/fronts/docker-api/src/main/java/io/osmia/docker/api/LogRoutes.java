@@ -12,9 +12,7 @@ import io.osmia.wire.swarmkit.LogMessage;
 import io.osmia.wire.swarmkit.LogSelector;
 import io.osmia.wire.swarmkit.LogStream;
 import io.osmia.wire.swarmkit.LogSubscriptionOptions;
-import io.osmia.wire.swarmkit.LogsGrpc;
 import io.osmia.wire.swarmkit.Service;
-import io.osmia.wire.swarmkit.SubscribeLogsMessage;
 import io.osmia.wire.swarmkit.SubscribeLogsRequest;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskSpec;
@@ -25,7 +23,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,22 +53,21 @@ final class LogRoutes {
         boolean framed = !spec.getContainer().getTty();
         boolean timestamps = request.flag("timestamps");
         boolean details = request.flag("details");
-        Iterator<SubscribeLogsMessage> batches = LogsGrpc.newBlockingStub(request.client().channel())
-                .subscribeLogs(
-                        SubscribeLogsRequest.newBuilder().setSelector(selector).setOptions(options(request)).build());
+        LogBatches batches = new LogBatches(request.client(),
+                SubscribeLogsRequest.newBuilder().setSelector(selector).setOptions(options(request)).build());
         OutputStream out = request.exchange().stream(200, framed && request.version() >= FIRST_WITH_MULTIPLEXED_TYPE
                 ? "application/vnd.docker.multiplexed-stream"
                 : "application/vnd.docker.raw-stream");
         try {
-            while (batches.hasNext()) {
-                for (LogMessage message : batches.next().getMessagesList()) {
+            batches.copyTo(messages -> {
+                for (LogMessage message : messages) {
                     String prefix = (timestamps ? TIME.format(Times.of(message.getTimestamp())) : "")
                             + (details ? details(message) : "");
                     write(out, framed, Math.max(LogStream.LOG_STREAM_STDOUT_VALUE, message.getStreamValue()),
                             ByteString.copyFromUtf8(prefix).concat(message.getData()));
                 }
                 out.flush();
-            }
+            });
         } catch (StatusRuntimeException e) {
             write(out, framed, ERROR_STREAM,
                     ByteString.copyFromUtf8("Error grabbing logs: " + Errors.text(e.getStatus()) + "\n"));
