@@ -8,7 +8,6 @@ import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.engine.EngineCall;
-import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.docker.api.routing.Request;
 import io.osmia.wire.swarmkit.Node;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The number of images on all nodes, each id once. Clients ask for {@code /info} before many commands, so a count is used for
+ * The number of images on all nodes, each once. Clients ask for {@code /info} before many commands, so a count is used for
  * some seconds, and only one request waits for the next. Thread-safe.
  */
 public final class ImageCount {
@@ -35,11 +34,9 @@ public final class ImageCount {
         long due = expiry.get();
         if (now - due >= 0 && expiry.compareAndSet(due, now + LIFETIME.toNanos())) {
             try {
-                count = new NodeEngines(limited(request.client().channel()), nodes)
-                        .only(node -> !NodeEngines.kind(node).isEmpty())
-                        .ask(EngineCall.request("", "GET", "/images/json"), GRACE).stream()
-                        .filter(EngineReply::isOk).flatMap(ImageRoutes::elements)
-                        .map(DiskUsage::digits).distinct().count();
+                NodeEngines engines = new NodeEngines(limited(request.client().channel()), nodes)
+                        .only(node -> !NodeEngines.kind(node).isEmpty());
+                count = ImageList.of(engines, engines.ask(EngineCall.request("", "GET", "/images/json"), GRACE)).size();
             } catch (StatusRuntimeException e) {
                 // The leader or all engines are away; the last count stays.
             }

@@ -16,9 +16,7 @@ import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.EngineRequest;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The images of all nodes as one store: reads merge their engines' answers, and changes go to every engine. */
@@ -76,20 +74,22 @@ final class ImageRoutes {
                 && replies.stream().anyMatch(reply -> reply.status() != EngineReply.UNREACHABLE)) {
             throw EngineReplies.error(replies);
         }
-        Map<String, JsonObject> images = new LinkedHashMap<>();
-        replies.stream().filter(EngineReply::isOk).forEach(reply -> elements(reply).forEach(image -> merge(
-                images.computeIfAbsent(GoJson.text(image, "Id"), _ -> image.getAsJsonObject()), image, reply)));
-        request.response().json(distinct(images.values().stream()
+        request.response().json(distinct(ImageList.of(engines, replies).stream()
                 .sorted(Comparator.<JsonElement>comparingLong(image -> GoJson.number(image, "Created")).reversed())
                 .map(JsonElement.class::cast)).toString());
     }
 
-    /** Adds the names and the node of one copy. Podman spells out the default registry, and Docker does not. */
-    private static void merge(JsonObject image, JsonElement copy, EngineReply from) {
+    /** Podman spells out the default registry, and Docker does not. */
+    static List<String> names(JsonElement image, String key) {
+        return GoJson.texts(image, key).stream().filter(name -> !name.startsWith("<none>"))
+                .map(name -> name.replaceFirst("^docker\\.io/(library/)?", "")).toList();
+    }
+
+    /** Adds the names and the node of one copy. */
+    static void merge(JsonObject image, JsonElement copy, EngineReply from) {
         for (String key : List.of("RepoTags", "RepoDigests")) {
-            image.add(key, distinct(Stream.concat(GoJson.texts(image, key).stream(), GoJson.texts(copy, key).stream())
-                    .filter(name -> !name.startsWith("<none>"))
-                    .map(name -> new JsonPrimitive(name.replaceFirst("^docker\\.io/(library/)?", "")))));
+            image.add(key, distinct(
+                    Stream.concat(names(image, key).stream(), names(copy, key).stream()).map(JsonPrimitive::new)));
         }
         image.add("Nodes", distinct(
                 Stream.concat(GoJson.list(image, "Nodes").stream(), Stream.of(new JsonPrimitive(from.nodeName())))));
