@@ -18,7 +18,6 @@ import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeRole;
 import io.osmia.wire.swarmkit.NodeStatus;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -160,7 +159,7 @@ record AdditionPlan(List<Machine> machines, boolean initializes, List<Node> memb
     }
 
     /** In the order of the machines. */
-    List<Installation> installations(List<Path> files) {
+    List<Installation> installations(List<PackageFile> files) {
         return machines.stream()
                 .map(machine -> Installation.forNode(machine, files, engineOf(machine), network.wireGuard())).toList();
     }

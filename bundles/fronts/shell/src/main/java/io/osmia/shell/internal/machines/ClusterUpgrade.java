@@ -50,7 +50,7 @@ final class ClusterUpgrade extends SessionCommand {
 
     @Override
     protected void run() {
-        List<Path> packages = Installation.checked(files);
+        List<PackageFile> packages = Installation.checked(files);
         try (Machines logins = new Machines(session)) {
             Map<String, Machine> byNode = survey(logins);
             ManagerCommands cluster =
@@ -126,7 +126,7 @@ final class ClusterUpgrade extends SessionCommand {
     }
 
     /** Prints the plan, and returns it by the ids of nodes. */
-    private Map<String, Installation> plan(List<Node> nodes, Map<String, Machine> byNode, List<Path> packages) {
+    private Map<String, Installation> plan(List<Node> nodes, Map<String, Machine> byNode, List<PackageFile> packages) {
         Map<String, Installation> plan = new HashMap<>();
         TextTable table = new TextTable("Node", "Login", "Version", "Installs");
         for (Node node : nodes.stream().filter(NodeSoftware::isOsmia).sorted(Reboots.LEADER_LAST).toList()) {

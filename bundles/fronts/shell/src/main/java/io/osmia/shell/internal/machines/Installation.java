@@ -1,7 +1,5 @@
 package io.osmia.shell.internal.machines;
 
-import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.machines.SystemPackages.Engine;
 import io.osmia.shell.internal.ssh.Ssh;
@@ -24,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param file Osmia's package or archive; null if the machine keeps what it has
  * @param packages those of its system
  */
-record Installation(Machine machine, @Nullable Path file, List<String> packages) {
+record Installation(Machine machine, @Nullable PackageFile file, List<String> packages) {
 
     /** For a machine that is to become a node. */
-    static Installation forNode(Machine machine, List<Path> files, Engine engine, boolean wireGuard) {
+    static Installation forNode(Machine machine, List<PackageFile> files, Engine engine, boolean wireGuard) {
         List<String> packages = new SystemPackages(machine).forNode(engine, wireGuard);
         boolean isInstalled = machine.has("package") || machine.has("archive");
         boolean keepsItsOwn =
@@ -35,7 +33,7 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
         return new Installation(machine, keepsItsOwn ? null : missing(machine, files), packages);
     }
 
-    static Installation forUpgrade(Machine machine, List<Path> files) {
+    static Installation forUpgrade(Machine machine, List<PackageFile> files) {
         if (!machine.has("package") && !machine.has("archive")) {
             throw machine.refusal("has Osmia neither as a package nor in /opt/osmia; upgrade this cluster by hand");
         }
@@ -43,33 +41,25 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
     }
 
     /** Null if the machine has this very file. Another build can have the same version. */
-    private static @Nullable Path missing(Machine machine, List<Path> files) {
+    private static @Nullable PackageFile missing(Machine machine, List<PackageFile> files) {
         return installed(machine, files).isPresent() ? null : choose(machine, files);
     }
 
     /** Since when the machine has its file among these. */
-    static Optional<Instant> installed(Machine machine, List<Path> files) {
-        return machine.installed(checksum(choose(machine, files)));
-    }
-
-    private static String checksum(Path file) {
-        try {
-            return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
-        } catch (IOException e) {
-            throw Failure.refused(FileErrors.text(file, e));
-        }
+    static Optional<Instant> installed(Machine machine, List<PackageFile> files) {
+        return machine.installed(choose(machine, files).checksum());
     }
 
     /** The packages and archives in the first of these folders that has any. */
-    static List<Path> filesIn(List<Path> folders) {
+    static List<PackageFile> filesIn(List<Path> folders) {
         return folders.stream()
                 .map(folder -> Stream.ofNullable(folder.toAbsolutePath().toFile().list()).flatMap(Stream::of)
                         .filter(name -> name.matches("osmia(_.*)?\\.deb|osmia-.*-linux-.*\\.tar\\.gz")).sorted()
-                        .map(folder::resolve).toList())
+                        .map(folder::resolve).map(PackageFile::new).toList())
                 .filter(found -> !found.isEmpty()).findFirst().orElse(List.of());
     }
 
-    static List<Path> checked(List<Path> files) {
+    static List<PackageFile> checked(List<Path> files) {
         for (Path file : files) {
             if (!Files.isRegularFile(file) || !Files.isReadable(file)
                     || !file.toString().matches("(?s).*\\.(deb|tar\\.gz)")) {
@@ -77,11 +67,11 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
                         + " archive");
             }
         }
-        return files;
+        return files.stream().map(PackageFile::new).toList();
     }
 
-    private static Path choose(Machine machine, List<Path> files) {
-        List<Path> fitting = files.stream().filter(file -> fits(file, machine)).toList();
+    private static PackageFile choose(Machine machine, List<PackageFile> files) {
+        List<PackageFile> fitting = files.stream().filter(file -> fits(file, machine)).toList();
         if (fitting.size() == 1) {
             return fitting.getFirst();
         }
@@ -92,8 +82,8 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
     }
 
     /** A machine that runs from an archive may have a Java of its own. */
-    private static boolean fits(Path file, Machine machine) {
-        String name = String.valueOf(file.getFileName());
+    private static boolean fits(PackageFile file, Machine machine) {
+        String name = file.name();
         if (machine.takesPackage()) {
             return name.endsWith(".deb");
         }
@@ -103,7 +93,7 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
 
     /** Empty if there is nothing to install. */
     String text() {
-        return Stream.concat(Stream.ofNullable(file).map(one -> String.valueOf(one.getFileName())), packages.stream())
+        return Stream.concat(Stream.ofNullable(file).map(PackageFile::name), packages.stream())
                 .collect(Collectors.joining(", "));
     }
 
@@ -112,10 +102,10 @@ record Installation(Machine machine, @Nullable Path file, List<String> packages)
             run(ssh, InputStream.nullInputStream(), "none", "");
             return;
         }
-        try (InputStream content = Files.newInputStream(file)) {
-            run(ssh, content, machine.takesPackage() ? "deb" : "archive", checksum(file));
+        try (InputStream content = Files.newInputStream(file.path())) {
+            run(ssh, content, machine.takesPackage() ? "deb" : "archive", file.checksum());
         } catch (IOException e) {
-            throw Failure.refused(FileErrors.text(file, e));
+            throw Failure.refused(FileErrors.text(file.path(), e));
         }
     }
 

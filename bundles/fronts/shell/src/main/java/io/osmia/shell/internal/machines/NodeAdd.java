@@ -52,7 +52,7 @@ final class NodeAdd extends SessionCommand {
         List<SshTarget> targets = logins.stream().map(SshTarget::parse).distinct().toList();
         Optional<HostPort> chosen =
                 Optional.ofNullable(address).map(text -> Failure.parsing(() -> HostPort.parse(text)));
-        List<Path> packages = files.isEmpty()
+        List<PackageFile> packages = files.isEmpty()
                 ? Installation.filesIn(List.of(Path.of(""), Path.of(session.surroundings().home()).resolveSibling("")))
                 : Installation.checked(files);
         try (Machines machines = new Machines(session)) {

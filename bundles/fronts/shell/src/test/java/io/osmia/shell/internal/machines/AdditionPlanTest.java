@@ -91,9 +91,12 @@ class AdditionPlanTest {
         Path file = Files.writeString(dir.resolve("osmia.deb"), "first build");
         Machine upgraded = machine("n1", "debian 13", "package apt-get wg wireguard", "installed=100",
                 "build=" + HexFormat.of().formatHex(Sha256.of(Files.readAllBytes(file))));
-        assertThat(Installation.forUpgrade(upgraded, List.of(file)).text()).isEmpty();
+        List<PackageFile> first = Installation.checked(List.of(file));
+        assertThat(Installation.forUpgrade(upgraded, first).text()).isEmpty();
 
         Files.writeString(file, "second build");
-        assertThat(Installation.forUpgrade(upgraded, List.of(file)).text()).isEqualTo("osmia.deb");
+        assertThat(Installation.forUpgrade(upgraded, first).text()).as("a command hashes the file once").isEmpty();
+        assertThat(Installation.forUpgrade(upgraded, Installation.checked(List.of(file))).text())
+                .isEqualTo("osmia.deb");
     }
 }
