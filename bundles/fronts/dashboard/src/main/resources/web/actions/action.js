@@ -6,6 +6,7 @@ import { useConnection, useDeployer, useOperator } from '../ui/live.js';
 import { Notice } from '../ui/state.js';
 import { Text } from '../ui/text.js';
 import { Failure, failureText, useDialog } from './dialog.js';
+import { useDraft } from './drafts.js';
 import { Plan } from './plan.js';
 
 /**
@@ -64,9 +65,11 @@ export function DialogButton({ Content, ...props }) {
 export function PlanDialog({ label, subject, explanation, field, prepare, danger, children, onDiscard, onClose }) {
   const { attributes, ref, busy: applying, run, close } = useDialog(onClose);
   const offline = useConnection().state === 'lost';
-  const [value, setValue] = useState(field?.initial ?? '');
+  const [initial] = useState(field?.initial ?? '');
+  const draft = useDraft(`${label} ${subject}`, { value: initial }, (input) => input.value !== initial);
+  const { value } = draft.values;
   // The value to plan for; each new object makes a new plan.
-  const [asked, setAsked] = useState(children || field?.planOnSubmit ? null : { value });
+  const [asked, setAsked] = useState(children || field?.planOnSubmit || draft.edited ? null : { value });
   const [failure, setFailure] = useState('');
   const { change, plan, error } = usePlan(asked, prepare, field && !field.planOnSubmit ? TYPING_MILLIS : 0);
   useLayoutEffect(() => {
@@ -74,12 +77,13 @@ export function PlanDialog({ label, subject, explanation, field, prepare, danger
   }, []);
 
   function typed(/** @type {{currentTarget: HTMLInputElement}} */ { currentTarget: { value, validity } }) {
-    setValue(value);
+    draft.change({ value });
     setFailure('');
     setAsked(validity.valid && !field?.planOnSubmit ? { value } : null);
   }
 
   function finish() {
+    draft.discard();
     onDiscard?.();
     close();
   }

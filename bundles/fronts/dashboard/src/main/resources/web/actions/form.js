@@ -9,6 +9,7 @@ import { Notice } from '../ui/state.js';
 import { Text } from '../ui/text.js';
 import { DialogButton } from './action.js';
 import { Failure, failureText, useDialog } from './dialog.js';
+import { useFormDraft } from './drafts.js';
 
 /**
  * @typedef {object} Props
@@ -18,6 +19,7 @@ import { Failure, failureText, useDialog } from './dialog.js';
  * @property {(form: FormData) => unknown} [submit] without it, the dialog only informs; a text as its result is shown
  * @property {boolean} [danger]
  * @property {unknown} [children] the fields
+ * @property {unknown} [basis] the object whose values the fields show; it is kept with their draft
  */
 
 /** In base64 this fits into one frame of the WebSocket. */
@@ -26,9 +28,17 @@ const LARGEST_UPLOAD = 2 << 20;
 /** @param {Props & import('./action.js').ButtonProps} props */
 export const FormAction = (props) => html`<${DialogButton} ...${props} Content=${Form} />`;
 
+/** @param {{label: string, subject?: string}} props */
+export const draftKey = ({ label, subject = '' }) => `form ${label} ${subject}`;
+
 /** @param {Props & {onClose: () => void}} props */
-export function Form({ label, subject, explanation, submit, danger, children, onClose }) {
-  const { attributes, busy, run, close } = useDialog(onClose);
+export function Form({ label, subject, explanation, submit, danger, children, basis, onClose }) {
+  const { attributes, ref, busy, run, close } = useDialog(onClose);
+  const draft = useFormDraft(draftKey({ label, subject }), ref, basis);
+  function cancel() {
+    draft.discard();
+    close();
+  }
   const [{ failure, result }, setState] = useState(/** @type {{failure?: string, result?: string}} */ ({}));
   function submitted(/** @type {Event & {currentTarget: HTMLFormElement}} */ event) {
     event.preventDefault();
@@ -37,6 +47,7 @@ export function Form({ label, subject, explanation, submit, danger, children, on
     run(async () => {
       try {
         const result = await submit?.(form);
+        draft.discard();
         if (typeof result !== 'string') return true;
         setState({ result });
       } catch (error) {
@@ -49,7 +60,7 @@ export function Form({ label, subject, explanation, submit, danger, children, on
   }
   return html`
     <dialog class="small" ...${attributes} aria-labelledby="action-title">
-      <form onSubmit=${submitted} autocomplete="off">
+      <form onSubmit=${submitted} onInput=${draft.save} autocomplete="off">
         <div>
           <h2 id="action-title">${label}${subject && html`: <${Text} value=${subject} limit=${120} />`}<${InCluster} /></h2>
           ${explanation && html`<p class="muted">${explanation}</p>`}
@@ -58,7 +69,7 @@ export function Form({ label, subject, explanation, submit, danger, children, on
         <${Failure} text=${failure} />
         ${result && html`<${Notice} tone="good">${result}<//>`}
         <footer>
-          <button type="button" onClick=${close}>${submit && !result ? 'Cancel' : 'Close'}</button>
+          <button type="button" onClick=${cancel}>${submit && !result ? 'Cancel' : 'Close'}</button>
           ${submit && !result && html`<button class=${danger ? 'danger' : 'primary'} disabled=${busy}>${label}</button>`}
         </footer>
       </form>

@@ -6,6 +6,7 @@ import { useOperator } from '../ui/live.js';
 import { Meter } from '../ui/meter.js';
 import { Notice, State } from '../ui/state.js';
 import { Text } from '../ui/text.js';
+import { useFormDraft } from './drafts.js';
 
 /** @typedef {import('../ui/plugin-lists.js').NodePlugins} NodePlugins */
 /**
@@ -89,7 +90,12 @@ function Dialog({ label, explanation, nodes, update = false, rollback, onChanged
   );
   const [run, setRun] = useState(/** @type {Run | null} */ (null));
   const [problem, setProblem] = useState('');
-  useLayoutEffect(() => dialog.current?.showModal(), []);
+  const draft = useFormDraft(`rollout ${label}`, dialog);
+  useLayoutEffect(() => {
+    dialog.current?.showModal();
+    const jar = dialog.current?.querySelector('input');
+    if (jar?.files?.length) chosen({ currentTarget: jar });
+  }, []);
   useEffect(() => {
     if (change?.nodes.length) call.current = rollOut(change, true, setRun);
     return () => call.current?.cancel();
@@ -107,7 +113,12 @@ function Dialog({ label, explanation, nodes, update = false, rollback, onChanged
   }
   function submit(/** @type {Event} */ event) {
     event.preventDefault();
+    draft.discard();
     if (change) call.current = rollOut(change, false, setRun);
+  }
+  function cancel() {
+    draft.discard();
+    dialog.current?.close();
   }
 
   const impacts = [...new Set(run?.results.flatMap((result) => result.change?.impacts ?? []).map(describeImpact))];
@@ -116,9 +127,9 @@ function Dialog({ label, explanation, nodes, update = false, rollback, onChanged
   const away = nodes.length - reached.length;
   return html`
     <dialog ref=${dialog} aria-labelledby="rollout-title" onClose=${onClose}>
-      <form onSubmit=${submit}>
+      <form onSubmit=${submit} onInput=${draft.save}>
         <div><h2 id="rollout-title">${label}</h2><p class="muted">${explanation}</p></div>
-        ${!rollback && html`<label class="field">Jar<input type="file" accept=".jar" disabled=${made} onChange=${chosen} /></label>`}
+        ${!rollback && html`<label class="field">Jar<input type="file" name="jar" accept=".jar" disabled=${made} onChange=${chosen} /></label>`}
         <div class="plan stack" aria-live="polite">
           ${[problem, run?.error].map((text) => text && html`<${Notice} tone="bad"><${Text} value=${text} limit=${1000} /><//>`)}
           ${impacts.slice(0, SHOWN_NODES).map((text) => html`<${Notice} tone="warn"><${Text} value=${text} limit=${1000} /><//>`)}
@@ -129,7 +140,7 @@ function Dialog({ label, explanation, nodes, update = false, rollback, onChanged
         </div>
         <footer>
           ${made && !run.ended && html`<button type="button" onClick=${() => call.current?.send({ stop: true })}>Stop</button>`}
-          <button type="button" onClick=${() => dialog.current?.close()}>${made ? 'Close' : 'Cancel'}</button>
+          <button type="button" onClick=${cancel}>${made ? 'Close' : 'Cancel'}</button>
           ${!made && html`<button class="primary" disabled=${!accepted}>${rollback ? 'Roll back' : 'Roll out'}</button>`}
         </footer>
       </form>

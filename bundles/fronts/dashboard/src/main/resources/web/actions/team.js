@@ -2,8 +2,9 @@ import { call } from '../api.js';
 import { html, useState } from '../lib/preact.js';
 import { number } from '../ui/format.js';
 import { DialogButton } from './action.js';
+import { basisOf } from './drafts.js';
 import { applyEdits } from './edits.js';
-import { entries, Field, Form, FormAction, texts } from './form.js';
+import { draftKey, entries, Field, Form, FormAction, texts } from './form.js';
 
 const CORE = 1e9;
 const GIB = 2 ** 30;
@@ -110,13 +111,13 @@ export const TeamActions = ({ status: { team } }) => html`
   <${FormAction} forOperators danger label="Remove" subject=${team.name} submit=${() => call('Teams/RemoveTeam', { name: team.name })}
     explanation="Also revoke the team's certificates. Otherwise they are valid for any new team with the same name." />`;
 
-/** @param {{team: Wire.Team}} props */
+/** @param {{team: Wire.Team, label: string, subject?: string}} props */
 function TeamForm({ team, ...props }) {
-  const [shown] = useState(team);
+  const [shown] = useState(/** @type {Wire.Team | undefined} */ (basisOf(draftKey(props))) ?? team);
   const field = (/** @type {string} */ name) => ({ name, defaultValue: PARTS[name].get(shown) });
   const limit = { type: 'number', min: 0, placeholder: 'no limit' };
   return html`
-    <${Form} ...${props} submit=${(/** @type {FormData} */ form) => save(shown, form)}>
+    <${Form} ...${props} basis=${shown} submit=${(/** @type {FormData} */ form) => save(shown, form)}>
       <div class="fields">
         <${Field} label="Name" name="name" required readonly=${Boolean(shown.name)} defaultValue=${shown.name} />
         <${Field} label="Stacks" placeholder="shop*" ...${field('stacks')} />

@@ -1,6 +1,7 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.ListTeamsRequest;
 import io.osmia.wire.osmia.Team;
@@ -18,6 +19,7 @@ class DashboardFormsIT extends OneManager {
 
     private static final String SHIFT_ENTER = "\uE008\uE007\uE000";
     private static final String BACKSPACE = "\uE003";
+    private static final String ESCAPE = "\uE00C";
     private static final String IDLE =
             "services: {web: {image: osmia/host, command: sleep 100000, deploy: {replicas: 0}}}";
 
@@ -78,6 +80,26 @@ class DashboardFormsIT extends OneManager {
         assertThat(service(id).getSpec().getTask().getContainer().getEnvList()).containsExactly("A=2", "C=3");
         browser.click("History").await("Revision 3");
         assertThat(browser.click("Edit").await("Resources of each task").value("Variable 2")).isEqualTo("C=3");
+    }
+
+    @Test
+    void everyDialogKeepsItsInputOverEscapeUntilItIsCancelledOrSubmitted() throws IOException {
+        osmia("service create --name escaped --replicas 0 osmia/host true");
+        browser.go("/services/escaped").click("Scale").type("Replicas", "7").press(ESCAPE).awaitGone("Cancel");
+        assertThat(browser.click("Scale").value("Replicas")).isEqualTo("7");
+        assertThat(browser.click("Cancel").awaitGone("Cancel").click("Scale").value("Replicas")).isEqualTo("0");
+
+        browser.click("Cancel").go("/configs").click("Create config").type("Name", "escaped")
+                .type("Or a file", file("escaped.txt", "from the file")).press(ESCAPE).awaitGone("Cancel")
+                .click("Create config").confirm("Create config");
+        assertThat(browser.click("Create config").value("Name")).isEmpty();
+        browser.click("Cancel").click("escaped").await("from the file");
+
+        osmia("team create escaped");
+        browser.go("/teams").click("Change").type("Tasks", "7").press(ESCAPE).awaitGone("Cancel");
+        osmia("team update escaped --tasks 9");
+        browser.await("of 9").click("Change").await("Cancel").click("Change").await("Someone else changed the task quota").click("Cancel");
+        osmia("team rm escaped");
     }
 
     @Test
