@@ -10,6 +10,7 @@ import io.osmia.wire.osmia.JobRun;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.ListJobRunsRequest;
 import io.osmia.wire.swarmkit.ListTasksRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -63,11 +64,28 @@ class PeriodicJobIT {
                 }
             }
 
-            assertThat(other.cli("service", "run", "tick").code()).isZero();
-            awaitSuccesses(other, id, successes() + 1);
+            assertThat(other.cli("service", "run", "--wait", "tick").code()).isZero();
+            collect(other, id);
             assertThat(other.cli("service", "runs", "tick").lines().get(2))
                     .containsPattern("UTC \\(by hand\\) +succeeded");
             assertThat(tasks).hasSize(successes());
+            eachWaitEndsWithItsOwnRun(other);
+        }
+    }
+
+    /** The job succeeds only while a file exists. */
+    private void eachWaitEndsWithItsOwnRun(Node manager) throws Exception {
+        Path file = dir.resolve("input");
+        for (String kind : List.of("--schedule=@yearly", "--mode=replicated-job")) {
+            String id = manager.cli("service", "create", "--name", "once", kind, "--restart-condition", "none",
+                    "osmia/host", "test", "-e", file.toString()).out().strip();
+            Files.createFile(file);
+            assertThat(manager.cli("service", "run", "--wait", id).code()).as(kind).isZero();
+            Files.delete(file);
+            Distribution.Result failed = manager.cli("service", "run", "--wait", id);
+            assertThat(failed.code()).as(kind).isNotZero();
+            assertThat(failed.err()).containsPattern("job once has (failed|ended with 0 of 1)");
+            assertThat(manager.cli("service", "rm", id).code()).isZero();
         }
     }
 
