@@ -88,7 +88,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** Gives a machine its own settings of ufw, as the package installs them. Call it before any command of ufw. */
-    void installUfw(int host) throws IOException, InterruptedException {
+    public void installUfw(int host) throws IOException, InterruptedException {
         Wanted.command("ufw", "ufw");
         sh(host, """
                 mount -t tmpfs -o mode=755 tmpfs /etc/ufw

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.client.DeploymentCatalog;
 import io.osmia.client.OsmiaClient;
 import io.osmia.engines.BusyboxRoot;
+import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.cluster.PluginJars;
@@ -14,6 +15,7 @@ import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Release;
 import io.osmia.itests.network.HostCluster;
+import io.osmia.itests.network.Hosts;
 import io.osmia.itests.network.Images;
 import io.osmia.itests.problems.Operator;
 import io.osmia.itests.updates.GitServer;
@@ -34,6 +36,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A release runs the examples of its own manual, and its user gives a day's commands. After the upgrade, the same commands have the same
- * exit codes, replace the tasks of the same services, and keep the same data.
+ * exit codes, replace the tasks of the same services, and keep the same data. Where a default has changed, the changelog names the command.
  */
 @LongTest
 @ExtendWith(NodeLogs.class)
@@ -77,6 +80,37 @@ class NextCommandIT {
                   labels: {osmia.ready: "http://:80/up", osmia.role.primary: "http://:80/version", osmia.priority: "10"}
             """;
     private static final String DEPLOY_PROBED = "osmia stack deploy -c stack.yml --atomic probed";
+
+    /** A task is healthy when the folder has a file with the name of its version. */
+    private static final String GATED = """
+            services:
+              web:
+                image: busybox
+                command: sh -c 'echo $VERSION >/tmp/index.html; exec httpd -f -h /tmp'
+                stop_signal: KILL
+                ports: ["8080:80"]
+                volumes: ["%s:/gate:ro"]
+                healthcheck: {test: "test -e /gate/$VERSION", interval: 1s, retries: 1000}
+                deploy:
+                  replicas: 2
+                  update_config: {order: start-first, monitor: 1s}
+            """;
+    private static final String DEPLOY_GATED = "osmia stack deploy -c stack.yml --resolve-image never front";
+
+    /** The rules of the manual, which admit no port 8080. */
+    private static final String UFW = """
+            ufw allow from 10.0.5.0/24 to any port 4242,4243 proto tcp
+            ufw allow from 10.0.5.0/24 to any port 4789,51820 proto udp
+            ufw --force enable
+            """;
+
+    /** Counts the packets of tasks that arrive without encryption. */
+    private static final String COUNT_CLEAR_TEXT = """
+            nft add table inet wire
+            nft add counter inet wire clear
+            nft add chain inet wire in '{ type filter hook prerouting priority -300; }'
+            nft add rule inet wire in iifname eth0 udp dport 4789 counter name clear
+            """;
 
     @TempDir(factory = OnDisk.class)
     private Path dir;
@@ -126,6 +160,126 @@ class NextCommandIT {
             swapExecutor("after");
         }
         day("after", hasGit, true);
+    }
+
+    @Test
+    void aClusterThatReliesOnTheFormerDefaultsKeepsServing() throws Throwable {
+        startBehindUfw(Release.named("1.3.0"));
+        failOverAndSplit();
+        beginUpdate();
+        Map<String, Set<String>> tasks = tasks();
+        Process visitor = visit();
+
+        home = Distribution.HOME;
+        for (int host : List.of(2, 1)) {
+            hosts.cluster().upgrade(host);
+            awaitClearText();
+            assertThat(tasks()).isEqualTo(tasks);
+        }
+        osmia.awaits("problem ls", "volume-split");
+        osmia.awaits("cluster inspect --format json", "osmia.firewall.bypass");
+        awaitClearText();
+        assertThat(tasks()).isEqualTo(tasks);
+
+        write("gate/second", "");
+        osmia.awaits("service inspect front_web", "update completed");
+        assertThat(visit(1, 8080)).isEqualTo("second");
+        run("front", "VERSION=second " + DEPLOY_GATED, 0);
+        eachSlotKeepsItsCopy();
+        write("leave", "");
+        assertThat(visitor.inputReader().lines()).as("the answers to the visitor").containsOnly("first", "second");
+
+        changedCommands();
+    }
+
+    private void startBehindUfw(Release release) throws Exception {
+        home = release.home();
+        hosts = new VolumeHosts(dir, 2);
+        open.addFirst(hosts);
+        for (int host : List.of(1, 2)) {
+            hosts.cluster().hosts().installUfw(host);
+            hosts.cluster().hosts().sh(host, UFW + COUNT_CLEAR_TEXT);
+        }
+        hosts.cluster().of(release.launcher());
+        osmia = new Operator(hosts.start().manager());
+        write("gate/first", "");
+        write("front/stack.yml",
+                GATED.formatted(dir.resolve("gate")).replace("busybox", PrivateDocker.IMAGE));
+        // No node becomes DOWN during a slow restart.
+        run("front", "osmia cluster update --heartbeat-period 40s", 0);
+    }
+
+    /** Each copy of a volume has a file with the id of the task that has created it. */
+    private void failOverAndSplit() throws Exception {
+        String create = "osmia service create --no-resolve-image --stop-signal KILL --name %s --volume %1$s:/data %s "
+                + PrivateDocker.IMAGE + " sh -c 'test -e /data/id || hostname >/data/id; exec sleep 9999'";
+        run("front", "osmia node pause n2; " + create.formatted("db", ""), 0, "db");
+        Task first = hosts.task("db");
+        run("front", "osmia node activate n2; osmia node drain n1", 0, "db");
+        assertThat(hosts.cluster().hostOf(hosts.task("db", first))).isEqualTo(2);
+        run("front", "osmia node activate n1; " + create.formatted("uploads", "--replicas 2"), 0, "uploads");
+        hosts.cluster().awaitRunning("uploads", 2);
+        assertThat(hosts.cluster().running("uploads")).map(hosts.cluster()::hostOf).containsOnly(1, 2);
+    }
+
+    private void beginUpdate() throws Exception {
+        run("front", "VERSION=first " + DEPLOY_GATED + " --wait", 0, "front_web");
+        run("front", "VERSION=second " + DEPLOY_GATED, 0, "front_web");
+        osmia.awaits("service ps front_web", "STARTING");
+        HostCluster.await("both nodes serve the port", () -> (visit(1, 8080) + visit(2, 8080)).equals("firstfirst"));
+        awaitClearText();
+    }
+
+    /** Asks both nodes from outside until the file "leave" exists, and then prints the distinct answers and errors. */
+    private Process visit() throws IOException {
+        Hosts machines = hosts.cluster().hosts();
+        List<String> command = new ArrayList<>(machines.node(machines.client()));
+        command.addAll(List.of("sh", "-c", """
+                until [ -e %s ]; do
+                    curl -sS -m 5 --noproxy '*' %s:8080 %s:8080 2>&1
+                    sleep 0.2
+                done | sort -u
+                """.formatted(dir.resolve("leave"), machines.address(1), machines.address(2))));
+        // It ends with its machine at the latest.
+        return new ProcessBuilder(command).start();
+    }
+
+    private String visit(int host, int port) throws Exception {
+        Hosts machines = hosts.cluster().hosts();
+        return machines.get("http://" + machines.address(host) + ":" + port).strip();
+    }
+
+    private void awaitClearText() throws Exception {
+        String reset = "nft reset counter inet wire clear";
+        hosts.cluster().hosts().sh(2, reset);
+        HostCluster.await("a request passes between the nodes in clear text", () -> !visit(1, 8080).isEmpty()
+                && !hosts.cluster().hosts().sh(2, reset).contains("packets 0 "));
+    }
+
+    private void eachSlotKeepsItsCopy() throws Exception {
+        for (String slot : List.of("db.1", "uploads.1", "uploads.2")) {
+            String read = "osmia task exec " + slot + " cat /data/id";
+            String copy = shell("front").sh(read);
+            run("front", "osmia service restart --wait " + slot, 0, slot.split("\\.")[0]);
+            assertThat(shell("front").sh(read)).isEqualTo(copy);
+        }
+    }
+
+    /** Under 1.3.0 the drain has succeeded, and the firewall has not been asked. */
+    private void changedCommands() throws Exception {
+        assertThat(osmia.tries("node drain n2")).matches(refusal -> refusal.code() != 0)
+                .extracting(Distribution.Result::err).asString().contains("--move-volumes", "--allow-unavailable");
+
+        run("front", "osmia service update --wait --publish-add 8081:80 front_web", 0, "front_web");
+        assertThat(visit(1, 8081)).isEmpty();
+        assertThat(visit(1, 8080)).isEqualTo("second");
+        hosts.cluster().hosts().sh(1, "ufw allow 8081/tcp");
+        HostCluster.await("the admitted port", () -> visit(1, 8081).equals("second"));
+        run("front", "osmia cluster update --label-rm osmia.firewall.bypass", 0);
+        HostCluster.await("the former port is closed", () -> visit(1, 8080).isEmpty());
+
+        assertThat(Files.readString(Path.of("../CHANGELOG.md"))).contains("`node drain` is refused", "`volume-split`",
+                "`cluster update --label-rm osmia.firewall.bypass`", "`cluster update --wireguard`");
     }
 
     private void start(Release release) throws Exception {
