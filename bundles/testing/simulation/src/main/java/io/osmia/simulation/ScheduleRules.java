@@ -15,7 +15,6 @@ import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -62,8 +61,10 @@ final class ScheduleRules {
                 .toList();
         Instant first = Times.of(before.getNextDue());
         Instant next = Times.of(after.getNextDue());
-        if (next.isBefore(first) && first.isAfter(now.plus(Duration.ofDays(1)))) {
-            require(added.isEmpty() && next.isAfter(now), "a schedule returns from the future without a run", after);
+        if (next.isBefore(first) && first.isAfter(now.plusSeconds(60))) {
+            require(added.stream().allMatch(run -> Times.of(run.getDue()).equals(now))
+                    && after.getRunsCount() == before.getRunsCount() && next.isAfter(now),
+                    "a schedule returns from the future without a run", after);
             return;
         }
         require(!next.isBefore(first), "no due time comes twice", after);
@@ -71,8 +72,11 @@ final class ScheduleRules {
             require(added.isEmpty(), "no run without a due time", after);
             return;
         }
-        String every = labels.getOrDefault(ServiceSettings.SCHEDULE.key(), "").replace("@every ", "");
-        Instant last = next.minus(Settings.time(every));
+        String schedule = labels.getOrDefault(ServiceSettings.SCHEDULE.key(), "");
+        if (!schedule.startsWith("@every ")) {
+            return;
+        }
+        Instant last = next.minus(Settings.time(schedule.replace("@every ", "")));
         require(!last.isAfter(now) && next.isAfter(now), "the last due time is taken, and no later one", after);
         boolean dropped =
                 labels.getOrDefault(ServiceSettings.MISSED.key(), "").equals("skip")

@@ -77,7 +77,7 @@ public final class Script {
      * image steady-1 deleted|pushed    in between, only the machines that have pulled it can prepare its tasks
      * service web replicas=3 ...       create; 'global' for one on each node
      * service sum completions=9 ...    a job; also: concurrent=2, 'global-job' for one on each node
-     * service sum ... every=1m         a periodic job; also: overlap=queue, missed=skip, timeout=5s, suspended=true
+     * service sum ... every=1m         a periodic job; also: schedule=@hourly, overlap=queue, missed=skip, timeout=5s, suspended=true
      * run sum                          a run of a periodic job by hand; show runs: the runs of all of them
      * service web autoscale=max=9,...  replicas by load; show scaling: the changes of all services
      * load web 560                     the processor load of all its tasks together, in percent of a core

@@ -100,6 +100,7 @@ final class Settings {
             case "strategy" -> label(spec, ServiceSettings.STRATEGY.key(), value);
             case "autoscale" -> label(spec, ServiceSettings.AUTOSCALE.key(), value);
             case "every" -> spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key(), "@every " + value);
+            case "schedule" -> label(spec, ServiceSettings.SCHEDULE.key(), value);
             case "overlap", "missed", "timeout", "suspended" ->
                 spec.getAnnotationsBuilder().putLabels(ServiceSettings.SCHEDULE.key() + "." + name, value);
             case "depends-on", "depends-on.started", "on-node-lost", "min-running", "max-unavailable",

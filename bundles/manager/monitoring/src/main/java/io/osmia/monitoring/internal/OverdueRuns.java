@@ -49,9 +49,7 @@ record OverdueRuns(Service job, Schedule schedule, JobRuns record, ServiceProble
     private Optional<String> notStarted() {
         Instant due = record.hasNextDue() ? Times.of(record.getNextDue())
                 : schedule.times().next(Times.of(job.getMeta().getUpdatedAt()));
-        return when(isOverdue(due), "The run of %s has not started.", due)
-                .or(() -> when(due.isAfter(schedule.times().next(facts.now().plus(facts.patience()))),
-                        "The clock was set back, so the next run starts only at %s.", due));
+        return when(isOverdue(due), "The run of %s has not started.", due);
     }
 
     private Stream<JobRun> runs(JobRun.Result result) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * A periodic job inside one transaction (rules 3.3.9 to 3.3.11). The transaction that starts a run also moves the next due
- * time, so no leader and no clock can start a second run for it.
+ * time, so no leader can start a second run for it.
  */
 public final class PeriodicJob {
 
@@ -32,7 +32,7 @@ public final class PeriodicJob {
         SKIPPED
     }
 
-    /** A run may start this late without counting as missed; a change of leader takes seconds. */
+    /** A run may start this late without counting as missed; a change of leader takes seconds. Smaller setbacks of the clock are waited out. */
     private static final Duration LATE = Duration.ofMinutes(1);
 
     /** A clock that is set back further was wrong before, so its due times come again. */
@@ -96,7 +96,7 @@ public final class PeriodicJob {
 
     private static boolean isFromTheFuture(JobRunsOrBuilder record, Schedule schedule, Instant now) {
         return record.hasNextDue()
-                && Times.of(record.getNextDue()).isAfter(schedule.times().next(now.plus(LONGEST_SETBACK)));
+                && Times.of(record.getNextDue()).isAfter(schedule.times().next(now.plus(LATE)));
     }
 
     private static Optional<Instant> limit(Service job, Schedule schedule, List<JobRun> runs) {
@@ -125,15 +125,21 @@ public final class PeriodicJob {
             Instant first = Times.of(record.getNextDue());
             Instant last = schedule.times().latest(first, now);
             boolean runs = schedule.catchesUp() || !last.plus(LATE).isBefore(now);
-            if (!runs || last.isAfter(first)) {
+            if ((!runs || last.isAfter(first)) && !hasRun(first)) {
                 record.addRuns(JobRun.newBuilder().setDue(Times.of(first)).setResult(Result.MISSED));
             }
-            if (runs) {
+            if (runs && !hasRun(last)) {
                 offer(JobRun.newBuilder().setDue(Times.of(last)));
             }
             record.setNextDue(Times.of(schedule.times().next(last)));
         }
         save();
+    }
+
+    /** Whether the due time had its run while the clock was ahead. */
+    private boolean hasRun(Instant due) {
+        return Stream.concat(record.getRunsList().stream().filter(JobRun::hasStarted), Stream.of(record.getQueued()))
+                .anyMatch(run -> !run.getRequested() && Times.of(run.getDue()).equals(due));
     }
 
     /** The due times of a new or changed schedule count from the change, which may lie before this leader's term. */
@@ -155,6 +161,9 @@ public final class PeriodicJob {
         record.getRunsBuilderList().stream()
                 .filter(run -> run.getResult() == Result.RUNNING && Times.of(run.getStarted()).isAfter(now))
                 .forEach(run -> run.setStarted(tx.now()));
+        record.getRunsBuilderList().stream()
+                .filter(run -> run.hasStarted() && Times.of(run.getDue()).isAfter(now.plus(LONGEST_SETBACK)))
+                .forEach(run -> run.setDue(tx.now()));
     }
 
     /** Starts a run outside of the schedule. */
