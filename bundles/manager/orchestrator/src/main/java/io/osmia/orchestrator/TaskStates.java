@@ -73,7 +73,7 @@ public final class TaskStates {
         return !id.isEmpty() && runnable(task) && view.get(Table.TASKS, id) instanceof Task old && runnable(old);
     }
 
-    /** Whether the predecessor may stop: the task is prepared, or lacks an address or a volume that only one of them can have. */
+    /** Whether the predecessor may stop: the task is prepared, lacks an address or a volume that only one of them can have, or is part of a swap. */
     public static boolean canTakeOver(Task task) {
         return switch (task.getStatus().getState()) {
             case READY, STARTING, RUNNING -> true;

@@ -1,9 +1,11 @@
 package io.osmia.simulation;
 
+import static io.osmia.simulation.Rules.require;
 import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
 import io.osmia.model.TaskFacts;
+import io.osmia.model.VolumeWait;
 import io.osmia.orchestrator.JobIteration;
 import io.osmia.settings.ConditionRules;
 import io.osmia.store.By;
@@ -24,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import static io.osmia.simulation.Rules.require;
 
 /** Invariants by which a deployment makes nothing worse (rules 3.6.8, 3.6.9, 3.12.6), checked after each commit. */
 final class DeploymentRules {
@@ -104,9 +105,16 @@ final class DeploymentRules {
                     .filter(other -> Rules.wanted(other) && Rules.sameSlot(other, task)
                             && StagingRules.isLive(commit, other))
                     .toList();
-            require(next.isEmpty() || next.stream().anyMatch(DeploymentRules::hasImage),
+            require(next.isEmpty() || next.stream().anyMatch(other -> hasImage(other) || isInSwap(view, other)),
                     "no running task stops for a successor without an image", Rules.slot(task));
         }
+    }
+
+    /** Whether the scheduler has found that the task waits for another service's update, which is under way (rule 3.6.8). */
+    private static boolean isInSwap(View view, Task task) {
+        return task.getStatus().getState() == TaskState.PENDING && VolumeWait.is(task.getStatus())
+                && view.find(Table.TASKS, By.ALL).stream().anyMatch(other -> Rules.wanted(other)
+                        && !other.getServiceId().equals(task.getServiceId()) && !Succession.awaitedId(other).isEmpty());
     }
 
     /** Whether another version runs, or has run while all tasks of this one wait or were rejected. */

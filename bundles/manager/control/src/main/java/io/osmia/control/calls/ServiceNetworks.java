@@ -138,11 +138,15 @@ final class ServiceNetworks {
                 .findFirst();
     }
 
-    /** A port that the other service only keeps for its outdated tasks is no conflict: the allocator waits for it (rule 5.18). */
+    /**
+     * A port that the other service only keeps for its outdated tasks is no conflict: the allocator waits for it (rule 5.18). It is one
+     * while that service waits for its own endpoint, since two updates could otherwise wait for each other.
+     */
     private static Optional<Refusal> conflict(View view, Map<PortNumber, PortConfig> wanted, Service other) {
+        boolean waits = !other.getEndpoint().getSpec().equals(other.getSpec().getEndpoint());
         return Stream.concat(
                 other.getSpec().getEndpoint().getPortsList().stream(), other.getEndpoint().getPortsList().stream()
-                        .filter(port -> !KeptPortMarks.isMarked(port)))
+                        .filter(port -> waits || !KeptPortMarks.isMarked(port)))
                 .filter(theirs -> {
                     PortConfig port = wanted.get(PortNumber.of(theirs));
                     return port != null && (onAll(theirs) || onAll(port));

@@ -48,13 +48,16 @@ record GroupOutcome(
     GroupOutcome replacing(List<Decision> later) {
         Map<String, Decision> byTask = new LinkedHashMap<>();
         Stream.concat(decisions.stream(), later.stream()).forEach(one -> byTask.put(one.task().getId(), one));
-        return new GroupOutcome(serviceId, serviceName, strategy, List.copyOf(byTask.values()), dropped, again);
+        return with(List.copyOf(byTask.values()));
+    }
+
+    GroupOutcome with(List<Decision> others) {
+        return new GroupOutcome(serviceId, serviceName, strategy, others, dropped, again);
     }
 
     /** The outcome with these decisions before its own. */
     GroupOutcome after(List<Decision> earlier) {
-        List<Decision> all = Stream.concat(earlier.stream(), decisions.stream()).toList();
-        return new GroupOutcome(serviceId, serviceName, strategy, all, dropped, again);
+        return with(Stream.concat(earlier.stream(), decisions.stream()).toList());
     }
 
     static GroupOutcome of(Group group, Strategies.Ready strategy, List<Decision> decisions, List<Task> dropped) {

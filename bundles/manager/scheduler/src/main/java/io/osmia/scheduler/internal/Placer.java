@@ -33,9 +33,13 @@ record Placer(Round round) {
 
     /** Finds nodes for the tasks of each group, or the reason why there are none. */
     List<GroupOutcome> place(List<List<Task>> groups) {
-        return round.plugins().inTurn(groups, round.tentative,
-                (tasks, tracker) -> round.tentative.withoutPredecessor(tasks.getFirst(), () -> group(tasks, tracker)),
-                tasks -> Group.of(round.view, tasks), this::again);
+        return round.plugins().inTurn(groups, round.tentative, this::placeOrSwap, tasks -> Group.of(round.view, tasks),
+                this::again);
+    }
+
+    private GroupOutcome placeOrSwap(List<Task> tasks, CallTracker tracker) {
+        GroupOutcome outcome = round.tentative.withoutPredecessor(tasks.getFirst(), () -> group(tasks, tracker));
+        return outcome.with(new Swaps(round, tracker).resolve(tasks.getFirst(), outcome.decisions()));
     }
 
     /** Finds nodes for a single group, with the strategy that it names. */
@@ -47,10 +51,15 @@ record Placer(Round round) {
 
     /** Whether tasks that already have their nodes may run there (rule 4.5.3). */
     List<Confirmation> confirm(List<Task> tasks) {
-        return round.plugins().inTurn(tasks, round.tentative,
-                (task, tracker) -> round.tentative.withoutPredecessor(task,
-                        () -> new Confirmation(new NodeCheck(round, tracker).confirm(task, task.getNodeId()), false)),
+        return round.plugins().inTurn(tasks, round.tentative, this::confirmOrSwap,
                 task -> Group.of(round.view, List.of(task)), _ -> new Confirmation(Optional.empty(), true));
+    }
+
+    private Confirmation confirmOrSwap(Task task, CallTracker tracker) {
+        Optional<Decision> decision = round.tentative.withoutPredecessor(task,
+                () -> new NodeCheck(round, tracker).confirm(task, task.getNodeId()));
+        return new Confirmation(
+                new Swaps(round, tracker).resolve(task, decision.stream().toList()).stream().findFirst(), false);
     }
 
     private GroupOutcome again(Group group) {
