@@ -21,7 +21,8 @@ final class Machine {
 
     /** An engine that runs any image and supports networks. */
     private static final EngineDescription ENGINE = EngineDescription.newBuilder()
-            .putAllLabels(new ExecutorClaims(KIND, true, Set.of(ExecutorClaims.ANY_IMAGE), Set.of(), true).labels())
+            .putAllLabels(new ExecutorClaims(KIND, true, Set.of(ExecutorClaims.ANY_IMAGE, ExecutorClaims.HOST_IMAGE),
+                    Set.of(), true).labels())
             .addPlugins(PluginDescription.newBuilder().setType("Executor").setName(KIND + "@1"))
             .addPlugins(PluginDescription.newBuilder().setType("Network").setName("overlay"))
             .build();

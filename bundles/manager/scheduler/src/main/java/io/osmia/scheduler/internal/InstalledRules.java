@@ -19,6 +19,7 @@ import io.osmia.scheduler.PlacementRules.Match;
 import io.osmia.scheduler.TaskObjections;
 import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.plugin.ConstraintCompiler;
+import io.osmia.settings.ServiceSettings;
 import io.osmia.settings.StrategyWeight;
 import io.osmia.store.By;
 import io.osmia.store.Table;
@@ -103,7 +104,13 @@ public final class InstalledRules implements PlacementRules, TaskObjections {
     @Override
     public List<String> strategyObjections(View view, ServiceSpec spec) {
         if (spec.hasGlobal() || spec.hasGlobalJob()) {
-            return List.of(); // no strategy places their tasks
+            // No strategy places their tasks. Only a gang promises more than the choice of a node.
+            boolean asksForGang = ServiceSettings.STRATEGY.isSet(spec)
+                    && placesTogether(view, Service.newBuilder().setSpec(spec).build());
+            return asksForGang
+                    ? List.of("the tasks of a global service cannot be placed together, as its strategy demands;"
+                            + " remove the strategy, or use replicas with --replicas-max-per-node 1")
+                    : List.of();
         }
         TaskGroup group = Group.forPlugins("", spec.getAnnotations(), spec.getTask(), 1);
         List<String> objections = new ArrayList<>();

@@ -3,14 +3,17 @@ package io.osmia.scheduler.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.scheduling.Candidate;
 import io.osmia.api.scheduling.ConstraintEvaluator;
+import io.osmia.api.scheduling.GangStrategy;
 import io.osmia.api.scheduling.NodeFilter;
 import io.osmia.api.scheduling.NodePredicate;
 import io.osmia.api.scheduling.SchedulingStrategy;
 import io.osmia.api.scheduling.TaskGroup;
 import io.osmia.scheduler.Objection;
 import io.osmia.scheduler.PlacementRules.Match;
+import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Placement;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.Task;
 import java.lang.reflect.Proxy;
 import java.util.Comparator;
@@ -82,6 +85,34 @@ class PlacementPluginsTest {
                 reference);
         assertThat(plugins.current().plugins().strategies()).isEmpty();
         plugins.removeStrategy(reference);
+    }
+
+    @Test
+    void aGlobalServiceCannotBeAGang() {
+        plugins.addStrategy(strategy("spread"), reference("1.0.0"));
+        plugins.addStrategy(new GangStrategy() {
+            @Override
+            public String name() {
+                return "gang";
+            }
+
+            @Override
+            public Comparator<Candidate> order(TaskGroup group) {
+                return Scene.SPREAD;
+            }
+        }, reference("1.0.0"));
+        InstalledRules rules = new InstalledRules(plugins);
+        View view = new Scene().simulation.store().view();
+        ServiceSpec.Builder spec = ServiceSpec.newBuilder();
+        spec.getGlobalJobBuilder();
+
+        spec.getAnnotationsBuilder().putLabels(StrategyChoice.LABEL, "spread");
+        assertThat(rules.strategyObjections(view, spec.build())).isEmpty();
+        spec.getAnnotationsBuilder().putLabels(StrategyChoice.LABEL, "spread,gang");
+        assertThat(rules.strategyObjections(view, spec.build())).singleElement().asString().contains("global service");
+        spec.getReplicatedBuilder();
+        assertThat(rules.strategyObjections(view, spec.build())).isEmpty();
+        rules.close();
     }
 
     @Test

@@ -26,6 +26,7 @@ import io.osmia.wire.osmia.StagedUpdate;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import io.osmia.wire.swarmkit.TaskSpec;
 import io.osmia.wire.swarmkit.TaskState;
 import java.time.Instant;
 import java.util.Collection;
@@ -135,6 +136,12 @@ public final class SetPolicy {
     /** Whether no task has a node, and the strategy places them only together. A single new task would wait for ever (rule 4.4.16). */
     public boolean waitsAsGang() {
         return waitsAsGang.get();
+    }
+
+    /** Whether a successor gets its node while the old task runs. It needs the time for its image, and a gang must not lose the room. */
+    boolean preparesFirst(TaskSpec spec) {
+        return SlotFacts.needsImage(spec)
+                || (service.getSpec().hasReplicated() && parts.placement().placesTogether(view, service));
     }
 
     private boolean isBeingPrepared(Task task) {

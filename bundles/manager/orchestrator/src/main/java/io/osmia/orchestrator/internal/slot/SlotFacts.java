@@ -104,7 +104,7 @@ public record SlotFacts(SetPolicy set, SlotKey key, List<Task> tasks) {
             if (Jobs.is(service())) {
                 return Demand.REMOVE;
             }
-            return isRestarted(task) && isWorking(task) && needsImage(task.getSpec())
+            return isRestarted(task) && isWorking(task) && set.preparesFirst(task.getSpec())
                     && (!set.isDrained(task) || canPrepareElsewhere(task)) ? Demand.DRAIN : Demand.EVICT;
         }
         if ((!TaskStates.dead(task) && !TaskStates.onInvalidNode(view(), task)) || hold(task).isPresent()) {

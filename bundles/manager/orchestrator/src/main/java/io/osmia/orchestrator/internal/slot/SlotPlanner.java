@@ -120,7 +120,7 @@ public final class SlotPlanner {
     static SlotPlan update(SlotFacts facts, Task task) {
         boolean overlaps = facts.overlaps(task);
         boolean stays = TaskStates.runnable(task) && facts.isViable(task)
-                && (overlaps || SlotFacts.needsImage(facts.service().getSpec().getTask()));
+                && (overlaps || facts.set().preparesFirst(facts.service().getSpec().getTask()));
         Create candidate = new NewTasks(facts).forUpdate(task, stays && !overlaps);
         return stays ? SlotPlan.of(candidate) : SlotPlan.of(new Stop(task, facts.set().causeOfUpdate()), candidate);
     }
