@@ -2,6 +2,7 @@ package io.osmia.itests.problems;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.broken.ScriptedAddOn;
@@ -166,7 +167,7 @@ class ReportedAlertsIT extends AlertScenario {
                 """);
         Node worker = cluster.newcomer("w", cluster.tokens().getWorker(), "--availability", "drain");
         Faketime.shift(worker.inJvm(false), "+2m").launch();
-        provoked.addAll(List.of("disk-low w", "disk-full w", "memory-low w", "clock-off w"));
+        provoked.addAll(List.of("disk-full w", "memory-low w", "clock-off w"));
         return worker;
     }
 

@@ -106,8 +106,17 @@ final class ConditionWatch implements AutoCloseable {
     }
 
     private static boolean hasOtherProblem(Node node, NodeCondition condition) {
-        return condition == NodeCondition.CUT_OFF
-                || (condition == NodeCondition.DISK_UNWRITABLE && NodeCondition.DISK_FULL.holds(node));
+        return switch (condition) {
+            case CUT_OFF -> true;
+            case DISK_UNWRITABLE -> NodeCondition.DISK_FULL.holds(node);
+            case DISK_LOW -> disk(node, condition).equals(disk(node, NodeCondition.DISK_FULL));
+            default -> false;
+        };
+    }
+
+    /** The cause of a shortage names its disk before the first colon. Empty if the condition does not hold. */
+    private static String disk(Node node, NodeCondition shortage) {
+        return node.getDescription().getEngine().getLabelsOrDefault(shortage.label(), "").replaceFirst(": .*", "");
     }
 
     private Problem problem(Node node, NodeCondition condition) {

@@ -1,5 +1,6 @@
 package io.osmia.control.internal.machines;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.api.notification.Problem;
 import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.NodeCondition;
@@ -35,6 +36,24 @@ class ConditionWatchTest {
             store.update(1, tx -> tx.update(Table.NODES, NodeCondition.set(tx.get(Table.NODES, "a"), Map.of())));
             watch.wake();
             Awaitility.await().until(() -> codes.isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/var, disk-full", "/srv, disk-low disk-full"})
+    void aFullDiskIsNotAlsoLow(String lowDisk, String expected) {
+        Node.Builder node = Node.newBuilder().setId("a");
+        node.getDescriptionBuilder().getEngineBuilder()
+                .putLabels(NodeCondition.DISK_LOW.label(),
+                        "the disk of " + lowDisk + " is nearly full: free space fell below 2048 MiB")
+                .putLabels(NodeCondition.DISK_FULL.label(),
+                        "the disk of /var is nearly full: free space fell below 1024 MiB");
+        store.update(1, tx -> tx.create(Table.NODES, node.build()));
+        try (ConditionWatch _ =
+                new ConditionWatch(new StoreAccess(store, 1, () -> Instant.EPOCH, () -> "id"), new NodeCallRegistry<>(),
+                        (_, problems) -> codes = problems.stream().map(Problem::code).toList())) {
+            Awaitility.await().until(() -> !codes.isEmpty());
+            assertThat(codes).containsExactly(expected.split(" "));
         }
     }
 }

@@ -63,6 +63,7 @@ public final class Outbox {
         // An effect is news only when it outlasts its cause.
         admit(present.stream().filter(problem -> !current.containsKey(problem.getCausedBy())).toList(), now);
         keys.removeIf(key -> known.get(key) instanceof AlertedProblem told && told.getEased());
+        known(true).stream().filter(told -> hasWorsened(told, present)).forEach(told -> keys.add(told.getKey()));
         absentSince.keySet().removeIf(keys::contains);
         known.keySet().stream().filter(key -> !keys.contains(key)).forEach(key -> absentSince.putIfAbsent(key, now));
         boolean calm = absentSince.values().stream().allMatch(since -> Ticker.hasPassed(CALM, since, now))
@@ -76,6 +77,12 @@ public final class Outbox {
         return new News(known(false), ended.getOrDefault(true, List.of()), lasting,
                 known.values().stream().filter(AlertedProblem::hasSuperseded).map(AlertedProblem::getSuperseded)
                         .toList());
+    }
+
+    /** A full disk is no longer listed as low, but the receiver must not hear that the shortage has ended. */
+    private static boolean hasWorsened(Concern told, List<Concern> present) {
+        return told.getCode().equals("disk-low") && present.stream()
+                .anyMatch(problem -> problem.getCode().equals("disk-full") && problem.getId().equals(told.getId()));
     }
 
     /** After a lasting fall, the critical problem ends for the receiver, and the warning then begins as a new one. */

@@ -72,7 +72,6 @@ final class SpaceMeter {
         for (DiskSpace one : disks) {
             long reserve = disk.of(one.getTotalBytes());
             String name = "the disk of " + one.getPath();
-            // A full disk is also low, or receivers of alerts would hear that the shortage has ended.
             check(found, NodeCondition.DISK_LOW, name, one.getFreeBytes(), 2 * reserve, SpaceMeter::space);
             check(found, NodeCondition.DISK_FULL, name, one.getFreeBytes(), reserve, SpaceMeter::space);
             long inodes = INODES.of(one.getTotalInodes());
