@@ -2,6 +2,9 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.protobuf.MessageLite;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -9,6 +12,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ForwardingClientCall;
 import io.grpc.MethodDescriptor;
+import io.osmia.client.NodeName;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.itests.LongTest;
@@ -16,11 +20,11 @@ import io.osmia.itests.harness.CommandInJvm;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.Node;
 import io.osmia.itests.harness.Wanted;
-import io.osmia.wire.osmia.EngineInput;
 import io.osmia.wire.swarmkit.ControlGrpc;
 import io.osmia.wire.swarmkit.ListNodesRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -75,36 +79,80 @@ abstract class ImageCases {
         assertThat(manager.cli("image", "push", "--engine", engine, "shop:3").err()).contains("has the image shop:3");
     }
 
+    /** An image that only the user's machine has. */
+    private record Saved(String name, JsonElement inspection, Path archive) {}
+
+    /** Builds each image on the one before it, and removes them all from the engine. */
+    private List<Saved> buildElsewhere(DockerHost builder, String repository, String... scripts) throws Exception {
+        List<Saved> images = new ArrayList<>();
+        for (String script : scripts) {
+            String name = repository + ":" + (images.size() + 1);
+            Path archive = Files.createTempFile(host.dir(), "image", ".tar");
+            builder.sh("docker run --name step --network none %s sh -c '%s'; docker commit step %s; docker rm step; docker save -o %s %3$s"
+                    .formatted(images.isEmpty() ? OneHost.IMAGE : images.getLast().name(), script, name, archive));
+            images.add(new Saved(name, builder.call("GET", "/images/" + name + "/json", "").json(), archive));
+        }
+        for (Saved image : images.reversed()) {
+            builder.sh("docker rmi " + image.name());
+        }
+        return images;
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {OneHost.DOCKER, OneHost.PODMAN})
-    void aNodeGetsOnlyTheLayersThatItLacks(int source) throws Exception {
-        DockerHost builder = host.engine(source);
-        DockerHost target = host.engine(OneHost.DOCKER + OneHost.PODMAN - source);
-        String name = "localhost/layers" + source;
-        String commit = "docker run --name step --network none %s sh -c '%s'; docker commit step %s; docker rm step";
-        builder.sh(commit.formatted(OneHost.IMAGE, "head -c 8000000 /dev/urandom >/large", name + ":1"));
-        builder.sh(commit.formatted(name + ":1", "head -c 200000 /dev/urandom >/new; head -c 2000000 /dev/zero >/zeros",
-                name + ":2"));
+    void theUserSendsOnlyTheNewLayersAndOnlyOnce(int first) throws Exception {
+        DockerHost other = host.engine(OneHost.DOCKER + OneHost.PODMAN - first);
+        String name = "localhost/layers" + first;
+        List<Saved> images = buildElsewhere(other, name, "head -c 8000000 /dev/urandom >/large",
+                "head -c 200000 /dev/urandom >/new; head -c 2000000 /dev/zero >/zeros; md5sum /large /new /zeros >/sums");
 
-        assertThat(bytesToCopy(builder, name + ":1")).isGreaterThan(8_000_000);
-        long second = bytesToCopy(builder, name + ":2");
+        assertThat(bytesToCopy(images.getFirst(), "n1", "n2")).isBetween(8_000_000L, 9_600_000L);
+        // The node that still has the first layers gets the image from the user.
+        other.sh("docker rmi " + name + ":1");
+        assertThat(bytesToCopy(images.getLast(), "n1", "n2")).isBetween(200_000L, 240_000L);
 
-        // containerd's store saves compressed layers, and needs all of them when it loads an image.
-        boolean hasContainerd = host.engine(OneHost.DOCKER).sh("docker info").contains("io.containerd.snapshotter");
-        if (source == OneHost.DOCKER && !hasContainerd) {
-            assertThat(second).as("Podman gets them uncompressed").isBetween(2_200_000L, 2_300_000L);
-        } else if (source == OneHost.DOCKER || !hasContainerd) {
-            assertThat(second).isBetween(200_000L, 240_000L);
+        for (DockerHost engine : List.of(host.engine(first), other)) {
+            engine.sh("docker run --rm --network none " + name + ":2 md5sum -c /sums");
+            assertThat(Long.parseLong(engine.sh("docker save " + name + ":2 | wc -c").strip()))
+                    .isGreaterThan(8_200_000);
         }
-        String sums = "docker run --rm --network none " + name + ":2 md5sum /large /new /zeros";
-        assertThat(target.sh(sums)).isEqualTo(builder.sh(sums));
-        assertThat(Long.parseLong(target.sh("docker save " + name + ":2 | wc -c").strip())).isGreaterThan(8_200_000);
         docker.sh("docker rmi " + name + ":2 " + name + ":1");
     }
 
-    private long bytesToCopy(DockerHost builder, String image) throws Exception {
-        Path archive = host.dir().resolve("layers.tar");
-        builder.sh("docker save -o " + archive + " " + image);
+    @ParameterizedTest
+    @ValueSource(ints = {OneHost.DOCKER, OneHost.PODMAN})
+    void aNodeThatMissedAPushGetsTheImageForItsTask(int late) throws Exception {
+        String node = "n" + late;
+        String reached = "n" + (OneHost.DOCKER + OneHost.PODMAN - late);
+        String name = "localhost/missed" + late + ":1";
+        List<Saved> versions = new ArrayList<>();
+        for (String word : List.of("first", "second")) {
+            versions.addAll(buildElsewhere(host.engine(OneHost.DOCKER), name.replace(":1", ""), "echo " + word + " >/word"));
+        }
+
+        bytesToCopy(versions.getFirst(), reached);
+        assertThat(wordOfTask(name, node)).as("it had no image").isEqualTo("first");
+        bytesToCopy(versions.getLast(), reached);
+        assertThat(wordOfTask(name, node)).as("it had the former image").isEqualTo("second");
+
+        host.engine(late).sh("docker load -i " + versions.getFirst().archive());
+        assertThat(wordOfTask(name, node)).as("its user has replaced the image").isEqualTo("first");
+    }
+
+    private String wordOfTask(String image, String node) throws Exception {
+        docker.sh("docker service create -d --no-resolve-image --restart-condition none --name word --constraint node.hostname=="
+                + node + " " + image + " cat /word");
+        try {
+            String state = "docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' word";
+            await("the task has ended", () -> docker.sh(state).matches("(Complete|Failed|Rejected) .*"));
+            assertThat(docker.sh(state)).startsWith("Complete");
+            return docker.sh("docker service logs --raw word");
+        } finally {
+            docker.sh("docker service rm word");
+        }
+    }
+
+    private long bytesToCopy(Saved image, String... nodes) throws Exception {
         AtomicLong sent = new AtomicLong();
         Channel counted = ClientInterceptors.intercept(manager.channel(), new ClientInterceptor() {
             @Override
@@ -113,17 +161,18 @@ abstract class ImageCases {
                 return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
                     @Override
                     public void sendMessage(Q message) {
-                        sent.addAndGet(((EngineInput) message).getSerializedSize());
+                        sent.addAndGet(((MessageLite) message).getSerializedSize());
                         super.sendMessage(message);
                     }
                 };
             }
         });
         NodeEngines engines = new NodeEngines(counted, ControlGrpc.newBlockingStub(manager.channel())
-                .listNodes(ListNodesRequest.getDefaultInstance()).getNodesList());
-        assertThat(ImageCopy.copy(engines, image, builder.call("GET", "/images/" + image + "/json", "").json(),
-                () -> Files.newInputStream(archive))).map(ImageCopy.Outcome::result)
-                .containsExactlyInAnyOrder(ImageCopy.Result.PRESENT, ImageCopy.Result.COPIED);
+                .listNodes(ListNodesRequest.getDefaultInstance()).getNodesList())
+                .only(node -> List.of(nodes).contains(NodeName.of(node)));
+        assertThat(ImageCopy.copy(engines, image.name(), image.inspection(),
+                () -> Files.newInputStream(image.archive()))).containsExactlyElementsOf(
+                        Stream.of(nodes).map(node -> new ImageCopy.Outcome(node, ImageCopy.Result.COPIED, "")).toList());
         return sent.get();
     }
 

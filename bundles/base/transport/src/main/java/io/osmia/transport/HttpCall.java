@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -115,6 +117,33 @@ public final class HttpCall implements Closeable {
     /** An empty chunk ends the body. */
     public void writeChunk(byte[] data) throws IOException {
         write((Integer.toHexString(data.length) + "\r\n").getBytes(ISO_8859_1), data, "\r\n".getBytes(ISO_8859_1));
+    }
+
+    /** The body of the request, with a chunk for each write. Closing it ends the body. */
+    public OutputStream chunks() {
+        return new OutputStream() {
+            private boolean ended;
+
+            @Override
+            public void write(int value) throws IOException {
+                writeChunk(new byte[] {(byte) value});
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                if (length > 0) {
+                    writeChunk(Arrays.copyOfRange(bytes, offset, offset + length));
+                }
+            }
+
+            @Override
+            public void close() throws IOException {
+                if (!ended) {
+                    ended = true;
+                    writeChunk(new byte[0]);
+                }
+            }
+        };
     }
 
     public void endOutput() throws IOException {

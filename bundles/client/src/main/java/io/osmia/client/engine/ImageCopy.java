@@ -1,43 +1,35 @@
 package io.osmia.client.engine;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
-import io.osmia.model.ImageReference;
-import io.osmia.model.Sha256;
-import io.osmia.wire.engine.GoJson;
+import io.grpc.StatusRuntimeException;
+import io.osmia.client.NodeName;
+import io.osmia.transport.Reconnection;
+import io.osmia.wire.osmia.BaseImage;
+import io.osmia.wire.osmia.ImageOutcome;
+import io.osmia.wire.osmia.ImagesGrpc;
+import io.osmia.wire.osmia.SpreadImageRequest;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.NodeRole;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.HexFormat;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Copies an image to the nodes that lack it, without a registry. */
+/** Copies an image to the nodes that lack it, without a registry. The caller sends it to one node, and the leader to the others. */
 public final class ImageCopy {
 
-    /** The names of architectures in images, by their names in nodes where they differ. */
-    private static final Map<String, String> ARCHITECTURES = Map.of("x86_64", "amd64", "aarch64", "arm64");
-
-    /** The members of an image's configuration. Engines differ in the empty ones that they show. */
-    private static final List<String> SETTINGS =
-            List.of("Cmd", "Entrypoint", "Env", "ExposedPorts", "Healthcheck", "Labels",
-                    "OnBuild", "Shell", "StopSignal", "User", "Volumes", "WorkingDir");
-
-    /** Podman puts this before a name without a registry when it builds or loads an image, and writes it into archives. */
-    private static final String LOCAL = "localhost/";
-
-    private static final int SHORTEST_DIGEST = 12;
+    /** The best source of an image first: all copies pass the leader, and the archives of workers have to be checked. */
+    public static final Comparator<Node> SOURCE_ORDER = Comparator
+            .comparing((Node node) -> !node.getManagerStatus().getLeader())
+            .thenComparing(node -> node.getRole() != NodeRole.MANAGER);
 
     public enum Result {
         COPIED,
@@ -50,7 +42,7 @@ public final class ImageCopy {
     /** @param reason empty for a node that has the image now */
     public record Outcome(String node, Result result, String reason) {}
 
-    /** The source of the image, in the format of {@code docker save}. It is only opened if a node lacks the image. */
+    /** The source of the image, in the format of {@code docker save}. It is only opened if no node can supply the image. */
     public interface Archive {
         InputStream open() throws IOException;
     }
@@ -60,7 +52,7 @@ public final class ImageCopy {
     /** The inspection of the newest image with this name on any node. */
     public static Optional<EngineReply> newest(List<EngineReply> inspections) {
         return inspections.stream().filter(EngineReply::isOk)
-                .max(Comparator.comparing(reply -> created(reply.json())));
+                .max(Comparator.comparing(reply -> ImageVersions.created(reply.json())));
     }
 
     /**
@@ -68,30 +60,12 @@ public final class ImageCopy {
      * that of its manifest, which even depends on the way by which it arrived.
      */
     public static boolean isSame(JsonElement one, JsonElement other) {
-        return GoJson.text(one, "Id").equals(GoJson.text(other, "Id"))
-                || (created(one).equals(created(other)) && content(one).equals(content(other)));
+        return ImageVersions.isSame(ImageVersions.of(one), ImageVersions.of(other));
     }
 
     /** A digest of the files and settings of an image. Unlike its id, it does not depend on the time or the engine's store. */
     public static String contentDigest(JsonElement image) {
-        return HexFormat.of().formatHex(Sha256.of(content(image).toString().getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private static List<Object> content(JsonElement image) {
-        JsonElement config = GoJson.member(image, "Config");
-        return List.of(GoJson.text(image, "Architecture"),
-                GoJson.texts(GoJson.member(image, "RootFS"), "Layers"),
-                SETTINGS.stream().map(key -> GoJson.member(config, key))
-                        .map(value -> value.toString().matches("\"\"|\\[]|\\{}") ? JsonNull.INSTANCE : value).toList());
-    }
-
-    /** Engines write the time with different zones and numbers of digits. */
-    private static Instant created(JsonElement image) {
-        try {
-            return OffsetDateTime.parse(GoJson.text(image, "Created")).toInstant();
-        } catch (DateTimeParseException absent) {
-            return Instant.MIN;
-        }
+        return ImageVersions.of(image).getContentDigest();
     }
 
     /** The image on this node. Closing the stream ends the request. */
@@ -120,103 +94,79 @@ public final class ImageCopy {
      */
     public static List<Outcome> copy(NodeEngines engines, String name, JsonElement image, Archive archive)
             throws IOException {
-        List<Outcome> outcomes = new ArrayList<>();
-        List<Node> lacking = new ArrayList<>();
-        for (EngineReply reply : engines.ask(EngineCall.request("", "GET", "/images/" + name + "/json"))) {
-            String architecture = reply.node().getDescription().getPlatform().getArchitecture();
-            if (reply.isOk() && (isSame(reply.json(), image) || isSameByTag(name, reply.json(), image))) {
-                if (NodeEngines.kind(reply.node()).equals("podman")
-                        && GoJson.texts(reply.json(), "RepoTags").contains(LOCAL + name)) {
-                    addDockerName(engines, reply.node(), name);
-                }
-                outcomes.add(new Outcome(reply.nodeName(), Result.PRESENT, ""));
-            } else if (reply.status() == EngineReply.UNREACHABLE) {
-                outcomes.add(new Outcome(reply.nodeName(), Result.SKIPPED, reply.message()));
-            } else if (isOtherArchitecture(architecture, GoJson.text(image, "Architecture"))) {
-                outcomes.add(new Outcome(reply.nodeName(), Result.SKIPPED, "its architecture is " + architecture));
-            } else {
-                lacking.add(reply.node());
+        ImageLoad load = new ImageLoad(name, ImageVersions.of(image), Path.of(System.getProperty("java.io.tmpdir")));
+        ImageSurvey survey = ImageSurvey.of(engines, name, load.image());
+        NodeEngines lacking = engines.only(survey.lacking()::contains);
+        Map<Node, Outcome> sent = survey.holders().isEmpty() ? sendToOne(lacking, load, archive) : Map.of();
+        List<Outcome> outcomes = new ArrayList<>(survey.outcomes().values());
+        outcomes.addAll(sent.values());
+        NodeEngines rest = lacking.only(node -> !sent.containsKey(node));
+        if (!survey.holders().isEmpty() || isCopied(sent)) {
+            Optional<Map<String, ImageOutcome>> spread = spread(engines.only(
+                    node -> !(sent.get(node) instanceof Outcome own) || own.result() == Result.COPIED), load);
+            if (spread.isPresent()) {
+                rest.nodes().forEach(node -> outcomes.add(outcome(node, spread.get().get(node.getId()))));
+            } else if (!rest.nodes().isEmpty()) {
+                outcomes.addAll(load.fromTrusted(rest, archive).values());
             }
-        }
-        if (!lacking.isEmpty()) {
-            outcomes.addAll(loadMissingLayers(engines.only(lacking::contains), name, image, archive));
         }
         outcomes.sort(Comparator.comparing(Outcome::node));
         return outcomes;
     }
 
-    /**
-     * Podman's inspection lacks some settings, such as the health check. A tag that begins the {@link #contentDigest} vouches for
-     * them.
-     */
-    private static boolean isSameByTag(String name, JsonElement copy, JsonElement image) {
-        String tag = name.substring(name.lastIndexOf(':') + 1);
-        return tag.length() >= SHORTEST_DIGEST && contentDigest(image).startsWith(tag)
-                && created(copy).equals(created(image));
-    }
-
-    /** A node that fails gets the whole image next, since it may have removed a layer meanwhile. */
-    private static List<Outcome> loadMissingLayers(NodeEngines engines, String name, JsonElement image, Archive archive)
+    /** Tries the nodes until one has the image: first those that need the least, and of these the leader and the managers. */
+    private static Map<Node, Outcome> sendToOne(NodeEngines lacking, ImageLoad load, Archive archive)
             throws IOException {
-        Map<Node, Integer> shared = SavedImage.fits(GoJson.number(image, "Size"))
-                ? SharedLayers.of(engines, name, image)
-                : Map.of();
-        if (shared.isEmpty()) {
-            return load(engines, name, archive);
-        }
-        try (InputStream in = archive.open(); SavedImage saved = new SavedImage(in)) {
-            List<Outcome> outcomes = new ArrayList<>();
-            Set<Node> lacking = new HashSet<>(engines.nodes());
-            for (int layers : Set.copyOf(shared.values())) {
-                NodeEngines group = engines.only(node -> shared.getOrDefault(node, 0) == layers);
-                List<Outcome> ofGroup = load(group, name, () -> saved.without(layers));
-                for (int i = 0; i < ofGroup.size(); i++) {
-                    if (ofGroup.get(i).result() == Result.COPIED) {
-                        outcomes.add(ofGroup.get(i));
-                        lacking.remove(group.nodes().get(i));
-                    }
-                }
-            }
-            if (!lacking.isEmpty()) {
-                outcomes.addAll(load(engines.only(lacking::contains), name, () -> saved.without(0)));
-            }
-            return outcomes;
-        }
-    }
-
-    /** Returns the outcomes in the order of the nodes. */
-    private static List<Outcome> load(NodeEngines engines, String name, Archive archive) throws IOException {
-        Set<Node> misnamed = ConcurrentHashMap.newKeySet();
-        Map<Node, String> unpacking = new ConcurrentHashMap<>();
-        NodeEngines.Progress names = (node, message) -> {
-            // With containerd's store this failure is only a line of the progress, and the image stays listed.
-            if (GoJson.text(message, "stream").contains("Error unpacking image")) {
-                unpacking.put(node, GoJson.text(message, "stream").strip());
-            }
-            if (GoJson.text(message, "stream").contains(" " + LOCAL + name)) {
-                misnamed.add(node);
-            }
-        };
-        List<Outcome> outcomes = new ArrayList<>();
-        // Podman 4.3 fails to load any compressed archive.
-        boolean compresses = engines.nodes().stream().noneMatch(node -> NodeEngines.kind(node).equals("podman"));
-        try (InputStream in = compresses ? new GzipStream(archive.open()) : archive.open()) {
-            for (EngineReply reply : engines.stream(
-                    EngineCall.request("", "POST", "/images/load").addQuery(EngineCall.pair("quiet", "1")), in,
-                    names)) {
-                if (unpacking.get(reply.node()) instanceof String failure) {
-                    engines.only(reply.node()::equals).ask(EngineCall.request("", "DELETE", "/images/" + name));
-                    outcomes.add(new Outcome(reply.nodeName(), Result.FAILED, failure));
-                    continue;
-                }
-                if (reply.isOk() && misnamed.contains(reply.node())) {
-                    rename(engines, reply.node(), name);
-                }
-                outcomes.add(
-                        new Outcome(reply.nodeName(), reply.isOk() ? Result.COPIED : Result.FAILED, reply.message()));
+        Map<Node, BaseImage> shared = load.sharedLayers(lacking);
+        Comparator<Node> order = Comparator.<Node>comparingInt(
+                node -> -shared.getOrDefault(node, BaseImage.getDefaultInstance()).getLayers())
+                .thenComparing(SOURCE_ORDER);
+        Map<Node, Outcome> outcomes = new HashMap<>();
+        for (Node node : lacking.nodes().stream().sorted(order).toList()) {
+            outcomes.putAll(load.fromTrusted(lacking.only(node::equals), archive,
+                    shared.containsKey(node) ? Map.of(node, shared.get(node)) : Map.of()));
+            if (isCopied(outcomes)) {
+                break;
             }
         }
         return outcomes;
+    }
+
+    private static boolean isCopied(Map<Node, Outcome> outcomes) {
+        return outcomes.values().stream().anyMatch(outcome -> outcome.result() == Result.COPIED);
+    }
+
+    /** The outcomes by the ids of the nodes. Empty if the leader cannot do it, so that the caller has to send the image itself. */
+    private static Optional<Map<String, ImageOutcome>> spread(NodeEngines engines, ImageLoad load) {
+        SpreadImageRequest request = SpreadImageRequest.newBuilder().setName(load.name()).setVersion(load.image())
+                .addAllNodeIds(engines.nodes().stream().map(Node::getId).toList()).build();
+        Supplier<Optional<Map<String, ImageOutcome>>> call = () -> {
+            try {
+                return Optional.of(ImagesGrpc.newBlockingStub(engines.channel()).spreadImage(request).getOutcomesMap());
+            } catch (StatusRuntimeException e) {
+                return switch (e.getStatus().getCode()) {
+                    case FAILED_PRECONDITION, UNIMPLEMENTED -> Optional.empty();
+                    default -> throw e;
+                };
+            }
+        };
+        try {
+            return call.get();
+        } catch (StatusRuntimeException e) {
+            return Reconnection.after(e.getStatus(), call::get).orElseThrow(() -> e);
+        }
+    }
+
+    /** For a node that lacked the image. It is present if an interrupted call has copied it. */
+    private static Outcome outcome(Node node, @Nullable ImageOutcome reported) {
+        if (reported == null) {
+            return new Outcome(NodeName.of(node), Result.SKIPPED, "it has left the cluster");
+        }
+        return new Outcome(NodeName.of(node), switch (reported.getResult()) {
+            case COPIED, PRESENT -> Result.COPIED;
+            case SKIPPED -> Result.SKIPPED;
+            case FAILED, UNRECOGNIZED -> Result.FAILED;
+        }, reported.getReason());
     }
 
     /**
@@ -225,30 +175,7 @@ public final class ImageCopy {
      */
     public static void restoreName(NodeEngines engines, Node node, String name) throws IOException {
         if (NodeEngines.kind(node).equals("podman")) {
-            rename(engines, node, name);
+            PodmanNames.rename(engines, node, name);
         }
-    }
-
-    private static void rename(NodeEngines engines, Node node, String name) throws IOException {
-        if (addDockerName(engines, node, name)) {
-            engines.only(node::equals).ask(EngineCall.request("", "DELETE", "/images/" + LOCAL + name));
-        }
-    }
-
-    /** Returns whether {@code localhost/NAME} has the name that tasks look for now. */
-    private static boolean addDockerName(NodeEngines engines, Node node, String name) throws IOException {
-        Optional<ImageReference> image =
-                ImageReference.parse(name).filter(parsed -> parsed.domain().equals("docker.io"));
-        if (image.isEmpty() || name.startsWith("docker.io/")) {
-            return false;
-        }
-        return engines.only(node::equals).ask(EngineCall.request("", "POST", "/images/" + LOCAL + name + "/tag")
-                .addQuery(EngineCall.pair("repo", image.get().repository()))
-                .addQuery(EngineCall.pair("tag", image.get().tag()))).getFirst().isOk();
-    }
-
-    private static boolean isOtherArchitecture(String node, String image) {
-        String known = ARCHITECTURES.getOrDefault(node, node);
-        return ARCHITECTURES.containsValue(known) && !image.isEmpty() && !known.equals(image);
     }
 }

@@ -1,8 +1,12 @@
 package io.osmia.client.engine;
 
+import com.google.common.io.ByteStreams;
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
+import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.ImageVersion;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,12 +20,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * An archive of {@code docker save} in a temporary file. Only its end says which entries are the layers.
@@ -30,84 +37,136 @@ import java.util.Set;
  */
 final class SavedImage implements Closeable {
 
-    /** @param offset of the header */
-    private record Entry(String name, long offset, long size) {}
+    /** @param offset of the content */
+    private record Entry(long offset, long size) {
+        String name() {
+            return "file-" + offset;
+        }
+    }
 
     /** The header of an entry cannot state more. */
-    private static final long LARGEST = 8L << 30;
+    private static final long LARGEST = (8L << 30) - 1;
+
+    /** For the manifest and the configuration, which are read into memory. */
+    private static final int LARGEST_JSON = 8 << 20;
+    private static final int MOST_ENTRIES = 10_000;
 
     private static final int BLOCK = 512;
     private static final int NAME_BYTES = 100;
+    private static final int MODE_AT = 100;
     private static final int SIZE_AT = 124;
-    private static final int SIZE_DIGITS = 11;
+    private static final int SIZE_BYTES = 12;
     private static final int CHECKSUM_AT = 148;
+    private static final int TYPE_AT = 156;
+    private static final int LINK_AT = 157;
+    private static final int FORMAT_AT = 257;
 
-    /** With these files an engine would check the size and digest of each layer. */
-    private static final Set<String> OCI_FILES = Set.of("index.json", "oci-layout");
+    private static final String MANIFEST = "manifest.json";
 
     private final FileChannel file;
+    private final Entry configuration;
+    private final List<Entry> layers = new ArrayList<>();
 
-    SavedImage(InputStream archive) throws IOException {
-        file = FileChannel.open(Files.createTempFile("osmia-image", ".tar"), StandardOpenOption.READ,
-                StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
-        try {
-            archive.transferTo(Channels.newOutputStream(file));
+    private SavedImage(FileChannel file) throws IOException {
+        this.file = file;
+        Map<String, Entry> entries = entries();
+        String manifest = new String(json(find(entries, MANIFEST)), StandardCharsets.UTF_8);
+        if (!(JsonParser.parseString(manifest) instanceof JsonArray images) || images.size() != 1) {
+            throw new IOException("the engine has not saved exactly one image");
+        }
+        configuration = find(entries, GoJson.text(images.get(0), "Config"));
+        for (String layer : GoJson.texts(images.get(0), "Layers")) {
+            layers.add(find(entries, layer));
+        }
+    }
+
+    /** Fails rather than use more than half of the folder's free space. */
+    static SavedImage read(ImageCopy.Archive archive, Path folder) throws IOException {
+        long room = room(folder);
+        FileChannel file = FileChannel.open(Files.createTempFile(folder, "osmia-image", ".tar"),
+                StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+        try (InputStream in = archive.open()) {
+            if (ByteStreams.limit(in, room).transferTo(Channels.newOutputStream(file)) == room) {
+                throw new IOException(folder + " has too little free space for a temporary copy");
+            }
+            return new SavedImage(file);
+        } catch (JsonParseException | IllegalArgumentException e) {
+            file.close();
+            throw new IOException("the engine has saved a damaged archive", e);
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
         }
     }
 
-    /** Whether an image with this size in its inspection can be handled here, with room to spare. */
-    static boolean fits(long bytes) {
-        return bytes < LARGEST && Path.of(System.getProperty("java.io.tmpdir")).toFile().getUsableSpace() > 2 * bytes;
+    /** Whether an image with this size in its inspection can be handled. containerd's store reports the compressed size. */
+    static boolean fits(long bytes, Path folder) {
+        return bytes < LARGEST && 4 * bytes < room(folder);
     }
 
-    /** The archive with empty files for its first layers. An engine does not read the layers that it has. */
-    InputStream without(int layers) throws IOException {
-        List<Entry> entries = entries();
-        List<String> files = layerFiles(entries);
-        int count = Math.min(layers, files.size());
-        Set<String> emptied = new HashSet<>(files.subList(0, count));
-        files.subList(count, files.size()).forEach(emptied::remove);
-        List<InputStream> parts = new ArrayList<>();
-        for (Entry entry : entries) {
-            if (emptied.contains(entry.name())) {
-                parts.add(new ByteArrayInputStream(emptiedHeader(entry)));
-            } else if (emptied.isEmpty() || !OCI_FILES.contains(entry.name())) {
-                parts.add(range(entry.offset(), BLOCK + padded(entry.size())));
-            }
+    private static long room(Path folder) {
+        return folder.toFile().getUsableSpace() / 2;
+    }
+
+    boolean is(ImageVersion image) throws IOException {
+        try {
+            return configuration.size() <= LARGEST_JSON && ImageVersions.isConfiguration(json(configuration), image);
+        } catch (JsonParseException | IllegalArgumentException e) {
+            return false;
         }
+    }
+
+    /**
+     * A new archive that has only this image under this name.
+     *
+     * @param omitted how many of the first layers are empty files; an engine does not read the layers that it has
+     */
+    InputStream archive(String name, int omitted) {
+        Set<Entry> needed = new HashSet<>(layers.subList(Math.min(omitted, layers.size()), layers.size()));
+        needed.add(configuration);
+        List<InputStream> parts = new ArrayList<>();
+        for (Entry entry : Stream.concat(layers.stream(), Stream.of(configuration)).distinct().toList()) {
+            long size = needed.contains(entry) ? entry.size() : 0;
+            parts.addAll(entry(entry.name(), size, range(entry.offset(), size)));
+        }
+        byte[] manifest = new Gson().toJson(List.of(Map.of("Config", configuration.name(),
+                "RepoTags", name.startsWith("sha256:") ? List.of() : List.of(name),
+                "Layers", layers.stream().map(Entry::name).toList()))).getBytes(StandardCharsets.UTF_8);
+        parts.addAll(entry(MANIFEST, manifest.length, new ByteArrayInputStream(manifest)));
         parts.add(new ByteArrayInputStream(new byte[2 * BLOCK]));
         return new SequenceInputStream(Collections.enumeration(parts));
     }
 
-    private List<Entry> entries() throws IOException {
-        List<Entry> entries = new ArrayList<>();
+    /** A layer that occurs twice is a symbolic link, which this resolves. */
+    private Map<String, Entry> entries() throws IOException {
+        Map<String, Entry> entries = new HashMap<>();
+        Map<String, String> links = new HashMap<>();
         long offset = 0;
         for (byte[] header = header(offset); header[0] != 0; header = header(offset)) {
-            String size = text(header, SIZE_AT, SIZE_DIGITS + 1).strip();
-            if (!size.matches("[0-7]+")) {
-                throw new IOException("the engine has not saved it as a tar archive");
+            String size = text(header, SIZE_AT, SIZE_BYTES).strip();
+            if (!size.matches("[0-7]{1,11}") || entries.size() > MOST_ENTRIES) {
+                throw new IOException("the engine has not saved it as a tar archive with layers below 8 GiB");
             }
-            entries.add(new Entry(text(header, 0, NAME_BYTES), offset, Long.parseLong(size, 8)));
-            offset += BLOCK + padded(entries.getLast().size());
+            String name = text(header, 0, NAME_BYTES);
+            Entry entry = new Entry(offset + BLOCK, Long.parseLong(size, 8));
+            entries.put(name, entry);
+            if (header[TYPE_AT] == '2') {
+                links.put(name, text(header, LINK_AT, NAME_BYTES).replaceFirst("^\\.\\./", ""));
+            }
+            offset += BLOCK + padded(entry.size());
         }
+        links.forEach(
+                (name, target) -> entries.computeIfPresent(name, (_, link) -> entries.getOrDefault(target, link)));
         return entries;
     }
 
-    /** Empty unless the archive has one image. */
-    private List<String> layerFiles(List<Entry> entries) throws IOException {
-        for (Entry entry : entries) {
-            if (entry.name().equals("manifest.json")) {
-                byte[] json = range(entry.offset() + BLOCK, entry.size()).readAllBytes();
-                if (JsonParser.parseString(new String(json, StandardCharsets.UTF_8)) instanceof JsonArray images
-                        && images.size() == 1) {
-                    return GoJson.texts(images.get(0), "Layers");
-                }
-            }
-        }
-        return List.of();
+    private static Entry find(Map<String, Entry> entries, String name) throws IOException {
+        return Optional.ofNullable(entries.get(name))
+                .orElseThrow(() -> new IOException("the archive that the engine has saved lacks " + name));
+    }
+
+    private byte[] json(Entry entry) throws IOException {
+        return range(entry.offset(), entry.size()).readNBytes(LARGEST_JSON);
     }
 
     private byte[] header(long offset) throws IOException {
@@ -118,17 +177,26 @@ final class SavedImage implements Closeable {
         return header;
     }
 
-    private byte[] emptiedHeader(Entry entry) throws IOException {
-        byte[] header = header(entry.offset());
-        Arrays.fill(header, SIZE_AT, SIZE_AT + SIZE_DIGITS, (byte) '0');
-        Arrays.fill(header, CHECKSUM_AT, CHECKSUM_AT + 8, (byte) ' ');
+    /** The header, the content and the padding of a file. */
+    private static List<InputStream> entry(String name, long size, InputStream content) {
+        byte[] header = new byte[BLOCK];
+        put(header, 0, name);
+        put(header, MODE_AT, "0000644");
+        put(header, SIZE_AT, String.format(Locale.ROOT, "%011o", size));
+        put(header, CHECKSUM_AT, " ".repeat(8));
+        put(header, TYPE_AT, "0");
+        put(header, FORMAT_AT, "ustar\0" + "00");
         int sum = 0;
         for (byte each : header) {
-            sum += Byte.toUnsignedInt(each);
+            sum += each;
         }
-        byte[] checksum = String.format(Locale.ROOT, "%06o\0", sum).getBytes(StandardCharsets.US_ASCII);
-        System.arraycopy(checksum, 0, header, CHECKSUM_AT, checksum.length);
-        return header;
+        put(header, CHECKSUM_AT, String.format(Locale.ROOT, "%06o\0", sum));
+        return List.of(new ByteArrayInputStream(header), content,
+                new ByteArrayInputStream(new byte[(int) (padded(size) - size)]));
+    }
+
+    private static void put(byte[] header, int offset, String text) {
+        System.arraycopy(text.getBytes(StandardCharsets.US_ASCII), 0, header, offset, text.length());
     }
 
     private static String text(byte[] header, int offset, int length) {

@@ -3,8 +3,12 @@ package io.osmia.client.engine;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import io.grpc.Context;
+import io.osmia.model.FeatureLevel;
 import io.osmia.wire.engine.EngineInfo;
 import io.osmia.wire.engine.GoJson;
+import io.osmia.wire.osmia.BaseImage;
 import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;
 import java.util.Arrays;
@@ -24,21 +28,36 @@ final class SharedLayers {
 
     private SharedLayers() {}
 
-    /** The number of layers for each node that has some. */
-    static Map<Node, Integer> of(NodeEngines engines, String name, JsonElement image) {
+    /** For each node that has some layers. The id is only set for containerd's image store, which needs each layer in the archive. */
+    static Map<Node, BaseImage> of(NodeEngines engines, String name, List<String> layers) {
+        Context caller = Context.current();
         return engines.nodes().stream()
-                .gather(Gatherers.mapConcurrent(NODES_AT_ONCE,
-                        node -> Map.entry(node, count(engines.only(node::equals), name, layers(image)))))
-                .filter(entry -> entry.getValue() > 0)
+                .gather(Gatherers.mapConcurrent(NODES_AT_ONCE, node -> {
+                    Context former = caller.attach();
+                    try {
+                        return Map.entry(node, base(engines.only(node::equals), name, layers));
+                    } finally {
+                        caller.detach(former);
+                    }
+                }))
+                .filter(entry -> entry.getValue().getLayers() > 0)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Zero for Docker with containerd's image store, which needs each layer in the archive. */
-    private static int count(NodeEngines engine, String name, List<String> wanted) {
+    private static BaseImage base(NodeEngines engine, String name, List<String> wanted) {
         if (!(get(engine, "/images/json") instanceof JsonArray images) || images.isEmpty()
-                || !hasLayerStore(get(engine, "/info"))) {
-            return 0;
+                || !(get(engine, "/info") instanceof JsonObject info)) {
+            return BaseImage.getDefaultInstance();
         }
+        if (!EngineInfo.hasContainerdStore(info)) {
+            return closest(engine, images, name, wanted).clearId().build();
+        }
+        // A node of the previous release does not add the layers.
+        return FeatureLevel.of(engine.nodes().getFirst()) < FeatureLevel.CURRENT ? BaseImage.getDefaultInstance()
+                : closest(engine, images, name, wanted).build();
+    }
+
+    private static BaseImage.Builder closest(NodeEngines engine, JsonArray images, String name, List<String> wanted) {
         String repository = name.replaceFirst(":[^/]*$", "") + ":";
         List<JsonElement> candidates = images.asList().stream()
                 .sorted(Comparator
@@ -46,24 +65,20 @@ final class SharedLayers {
                                 .anyMatch(tag -> tag.contains(repository)))
                         .thenComparing(other -> GoJson.number(other, "Created")).reversed())
                 .limit(MOST_CANDIDATES).toList();
-        int most = 0;
+        BaseImage.Builder best = BaseImage.newBuilder();
         for (JsonElement candidate : candidates) {
-            List<String> present = layers(get(engine, "/images/" + GoJson.text(candidate, "Id") + "/json"));
+            String id = GoJson.text(candidate, "Id");
+            List<String> present = ImageVersions.layers(get(engine, "/images/" + id + "/json"));
             int mismatch = Arrays.mismatch(wanted.toArray(), present.toArray());
-            most = Math.max(most, mismatch < 0 ? wanted.size() : mismatch);
-            if (most > 0 && most >= wanted.size() - 1) {
+            int shared = mismatch < 0 ? wanted.size() : mismatch;
+            if (shared > best.getLayers()) {
+                best.setId(id).setLayers(shared);
+            }
+            if (shared > 0 && shared >= wanted.size() - 1) {
                 break;
             }
         }
-        return most;
-    }
-
-    private static boolean hasLayerStore(JsonElement info) {
-        return info.isJsonObject() && !EngineInfo.hasContainerdStore(info);
-    }
-
-    private static List<String> layers(JsonElement image) {
-        return GoJson.texts(GoJson.member(image, "RootFS"), "Layers");
+        return best;
     }
 
     /** Null if the node fails; the copy then reports why. */

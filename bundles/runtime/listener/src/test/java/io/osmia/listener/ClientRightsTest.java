@@ -60,6 +60,7 @@ class ClientRightsTest {
             "osmia.v1.Containers/RemoveContainer",
             "osmia.v1.Containers/ConnectNetwork", "osmia.v1.Containers/DisconnectNetwork",
             "osmia.v1.Jobs/RunJob", "osmia.v1.Registries/Login", "osmia.v1.Registries/ResolveImage",
+            "osmia.v1.Images/SpreadImage",
             "osmia.v1.Engines/Send", "osmia.v1.Policies/ListPolicies", "osmia.v1.Policies/CheckPolicies",
             "osmia.v1.ClusterBackups/VerifyBackups", "osmia.v1.ClusterBackups/WriteBackups",
             "osmia.v1.Machines/PruneImages", "osmia.v1.Machines/Reboot", "osmia.v1.Deployments/SubmitDeployment",
@@ -80,6 +81,7 @@ class ClientRightsTest {
             "osmia.v1.Shells/Open", "docker.swarmkit.v1.CA/GetUnlockKey",
             "docker.swarmkit.v1.Dispatcher/Session",
             "docker.swarmkit.v1.Raft/ProcessRaftMessage", "docker.swarmkit.v1.RaftMembership/Join",
+            "osmia.v1.Images/FetchImage",
             "osmia.v1.Engines/Attend", "osmia.v1.Engines/Answer", "nowhere.Unknown/Method");
 
     @TempDir

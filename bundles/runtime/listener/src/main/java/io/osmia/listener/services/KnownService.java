@@ -15,6 +15,7 @@ import io.osmia.wire.osmia.ConvergenceGrpc;
 import io.osmia.wire.osmia.DashboardsGrpc;
 import io.osmia.wire.osmia.DeploymentsGrpc;
 import io.osmia.wire.osmia.EnginesGrpc;
+import io.osmia.wire.osmia.ImagesGrpc;
 import io.osmia.wire.osmia.JobsGrpc;
 import io.osmia.wire.osmia.LocalVolumesGrpc;
 import io.osmia.wire.osmia.LoginsGrpc;
@@ -113,6 +114,7 @@ public record KnownService(
             led(NodePluginsGrpc.SERVICE_NAME, NodePluginsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TaskExecsGrpc.SERVICE_NAME, TaskExecsGrpc::getServiceDescriptor, KnownService::unavailable),
             led(EnginesGrpc.SERVICE_NAME, EnginesGrpc::getServiceDescriptor, KnownService::unavailable),
+            led(ImagesGrpc.SERVICE_NAME, ImagesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(TransfersGrpc.SERVICE_NAME, TransfersGrpc::getServiceDescriptor, KnownService::unavailable),
             led(BackupFilesGrpc.SERVICE_NAME, BackupFilesGrpc::getServiceDescriptor, KnownService::unavailable),
             led(LocalVolumesGrpc.SERVICE_NAME, LocalVolumesGrpc::getServiceDescriptor, KnownService::unavailable),

@@ -133,6 +133,7 @@ public final class AgentComponent implements Workloads, ExecutorExchange {
         sockets = new NodeSockets(settings.stateDir(), dockerSockets, host, agent.worker()::tasks);
         host.use(sockets);
         agent.addLinkListener(sockets);
+        agent.addLinkListener(host.images());
         agent.start();
         sockets.resume();
         volumes.start();

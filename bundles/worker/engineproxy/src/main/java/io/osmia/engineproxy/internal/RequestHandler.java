@@ -1,5 +1,6 @@
 package io.osmia.engineproxy.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -22,11 +23,13 @@ import io.osmia.wire.osmia.EngineFailure;
 import io.osmia.wire.osmia.EngineInput;
 import io.osmia.wire.osmia.EngineOutput;
 import io.osmia.wire.osmia.EnginePair;
+import io.osmia.wire.osmia.EngineRequest;
 import io.osmia.wire.osmia.EnginesGrpc;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -34,7 +37,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Passes one request from the leader to the engine, and its answer back. Each direction has a thread. */
 final class RequestHandler {
@@ -112,7 +114,7 @@ final class RequestHandler {
                 new VolumeHolder(node).release(admitted.request().getPath().substring(VOLUMES.length()));
             }
             Optional<AnswerFilters.Filter> filter = AnswerFilters.of(admitted, node, first.getRights());
-            pass(node.engine().open(admitted.request()), admitted, filter);
+            pass(node, admitted, filter);
         } catch (NoSuchObjectException e) {
             notFound(String.valueOf(e.getMessage()));
         } catch (StatusException e) {
@@ -127,10 +129,10 @@ final class RequestHandler {
         }
     }
 
-    private void pass(HttpCall connection, RequestGate.Admitted admitted, Optional<AnswerFilters.Filter> filter)
+    private void pass(NodeEngine.Current node, RequestGate.Admitted admitted, Optional<AnswerFilters.Filter> filter)
             throws IOException, StatusException, InterruptedException {
-        Thread input = Thread.ofVirtual().name("engine-input")
-                .start(() -> feed(connection, admitted.route().has(Trait.ARCHIVE)));
+        HttpCall connection = node.engine().open(admitted.request());
+        Thread input = Thread.ofVirtual().name("engine-input").start(() -> feed(connection, node, admitted));
         try (connection) {
             EngineAnswer.Builder answer = EngineAnswer.newBuilder().setStatus(connection.status());
             connection.headers()
@@ -181,9 +183,13 @@ final class RequestHandler {
     }
 
     /** Passes the client's input on, and closes the connection when the client has gone. */
-    private void feed(HttpCall connection, boolean archive) {
+    private void feed(HttpCall connection, NodeEngine.Current node, RequestGate.Admitted admitted) {
+        boolean archive = admitted.route().has(Trait.ARCHIVE);
+        boolean open = !IncomingImage.needsChanges(admitted.request(), node);
+        if (!open) {
+            feedImage(connection, node, admitted.request());
+        }
         try {
-            boolean open = true;
             for (EngineInput next = leader.read(); next != null; next = leader.read()) {
                 open = open && write(connection, next, archive);
             }
@@ -191,6 +197,15 @@ final class RequestHandler {
             LOG.debug("the input of a request to the engine has ended: {}", e.toString());
         }
         connection.close();
+    }
+
+    /** After a failure the engine gets an incomplete archive, and reports that. */
+    private void feedImage(HttpCall connection, NodeEngine.Current node, EngineRequest request) {
+        try (OutputStream body = connection.chunks()) {
+            IncomingImage.pass(request, node.engine(), new RequestBody(leader), body);
+        } catch (IOException e) {
+            LOG.debug("an image has not reached the engine: {}", e.toString());
+        }
     }
 
     /** False if the engine gets no further input. */

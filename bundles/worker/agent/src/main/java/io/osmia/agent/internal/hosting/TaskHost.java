@@ -15,6 +15,7 @@ public final class TaskHost {
     private volatile TaskVolumes volumes = TaskVolumes.NONE;
     private volatile TaskSockets sockets = TaskSockets.NONE;
     private final DataGuard data = new DataGuard();
+    private final ImageFetches images = new ImageFetches();
     private volatile TaskLeftovers leftovers = TaskLeftovers.NONE;
 
     @Activate
@@ -56,6 +57,10 @@ public final class TaskHost {
 
     public DataGuard data() {
         return data;
+    }
+
+    public ImageFetches images() {
+        return images;
     }
 
     public TaskSockets sockets() {

@@ -398,6 +398,7 @@ final class TaskLifecycle {
         }
         context.host().volumes().prepare(known.task());
         context.host().sockets().prepare(known.task());
+        context.host().images().await(known.task());
         Optional<InstalledExecutor> used = lease.installed();
         Runnable prepared = used.isEmpty() ? () -> {}
                 : context.host().leftovers().preparing(known.task(), used.get().executor());
