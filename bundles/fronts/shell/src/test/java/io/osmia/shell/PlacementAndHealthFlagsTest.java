@@ -153,6 +153,21 @@ class PlacementAndHealthFlagsTest {
     }
 
     @Test
+    void aRollbackNamesThePortsThatItOpens() {
+        updated("--publish-add", "5432:5432", "--publish-add", "8080:80", "--publish-add", "9000:90");
+        var open = cli.control.services.getFirst().getSpec();
+        var closed = updated("--publish-rm", "90", "--publish-add", "127.0.0.1:5432:5432");
+        for (String command : List.of("service rollback web", "service update web --rollback")) {
+            cli.control.services.replaceAll(web -> web.toBuilder().setSpec(closed).setPreviousSpec(open).build());
+            assertThat(cli.run(command.split(" ")).err()).contains("opens ports", "*:5432->5432/tcp", "*:9000->90/tcp")
+                    .doesNotContain("8080");
+
+            cli.control.services.replaceAll(web -> web.toBuilder().setSpec(open).setPreviousSpec(closed).build());
+            assertThat(cli.run(command.split(" ")).err()).doesNotContain("opens ports");
+        }
+    }
+
+    @Test
     void theLastUpdateIsTakenBackAndWaitedFor() {
         assertThat(cli.run("service", "rollback", "web").err()).contains("web was never updated");
         var before = cli.control.services.getFirst();

@@ -20,12 +20,16 @@ abstract class ServiceChangeCommand extends SessionCommand {
     @Mixin
     private final ChangeOutput output = new ChangeOutput();
 
+    /** The service as {@link #find} has last read it. */
+    Service read = Service.getDefaultInstance();
+
     ServiceChangeCommand(NodeConnection session) {
         super(session);
     }
 
     final Service find() {
-        return session.client().services().get(service);
+        read = session.client().services().get(service);
+        return read;
     }
 
     /** @param rollback whether the service is rolled back on purpose */

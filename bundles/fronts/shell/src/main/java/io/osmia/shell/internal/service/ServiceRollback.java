@@ -1,7 +1,11 @@
 package io.osmia.shell.internal.service;
 
 import io.osmia.client.OptimisticUpdate;
+import io.osmia.client.text.PortText;
 import io.osmia.model.FormerSpecs;
+import io.osmia.model.PortNumber;
+import io.osmia.settings.PortAddresses;
+import io.osmia.settings.PortAddresses.Binding;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.GateOverride;
 import io.osmia.shell.internal.command.NodeConnection;
@@ -13,7 +17,9 @@ import io.osmia.wire.swarmkit.ServiceSpec;
 import io.osmia.wire.swarmkit.UpdateServiceRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,9 +37,6 @@ final class ServiceRollback extends ServiceChangeCommand {
     @Mixin
     private final GateOverride override = new GateOverride();
 
-    /** The service as the last request has read it. */
-    private Service read = Service.getDefaultInstance();
-
     ServiceRollback(NodeConnection session) {
         super(session);
     }
@@ -43,7 +46,6 @@ final class ServiceRollback extends ServiceChangeCommand {
         wait.check();
         Supplier<UpdateServiceRequest> request = () -> {
             Service found = find();
-            read = found;
             return revision == null ? request(found) : request(found, revision);
         };
         if (plan.isAsked(wait.isAsked())) {
@@ -53,6 +55,7 @@ final class ServiceRollback extends ServiceChangeCommand {
         }
         Service rolledBack = OptimisticUpdate.of(() -> session.control().updateService(request.get()).getService());
         override.applyTo(session, rolledBack);
+        sayWhatWasOpened(session, read.getSpec(), rolledBack.getSpec());
         if (revision == null) {
             sayWhatWasUndone();
         }
@@ -61,6 +64,33 @@ final class ServiceRollback extends ServiceChangeCommand {
                 + (revision == null ? " is rolled back to its previous spec"
                         : " has the spec of revision " + revision),
                 revision == null);
+    }
+
+    /** An update opens only the ports that its flags name. A rollback may reopen one that was closed on purpose. */
+    static void sayWhatWasOpened(NodeConnection session, ServiceSpec undone, ServiceSpec restored) {
+        List<Binding> open = ports(undone);
+        List<Binding> opened =
+                ports(restored).stream().filter(port -> open.stream().noneMatch(one -> covers(one, port))).toList();
+        if (!opened.isEmpty()) {
+            Warning.print(session, "this rollback opens ports that were closed, or open on fewer addresses: "
+                    + PortText.shown(opened).stream().map(Map.Entry::getKey).collect(Collectors.joining(", "))
+                    + "; to close one, run 'osmia service update " + restored.getAnnotations().getName()
+                    + " --publish-rm PORT'");
+        }
+    }
+
+    private static List<Binding> ports(ServiceSpec spec) {
+        PortAddresses addresses = PortAddresses.in(spec.getAnnotations());
+        return spec.getEndpoint().getPortsList().stream().map(port -> new Binding(port, addresses.of(port))).toList();
+    }
+
+    /** A binding without addresses is open on all of them. */
+    private static boolean covers(Binding open, Binding other) {
+        boolean hasNumber = other.port().getPublishedPort() != 0;
+        return PortNumber.of(open.port()).equals(PortNumber.of(other.port()))
+                && (hasNumber || open.port().getTargetPort() == other.port().getTargetPort())
+                && (open.addresses().isEmpty()
+                        || (!other.addresses().isEmpty() && open.addresses().containsAll(other.addresses())));
     }
 
     /** Scaling counts as an update, as in swarm mode, so a rollback may leave the image that the user wants to withdraw. */

@@ -60,6 +60,9 @@ final class ServiceUpdate extends ServiceChangeCommand implements UnsupportedFla
                 .of(() -> request().map(request -> session.control().updateService(request).getService()));
         if (updated.isPresent()) {
             override.applyTo(session, updated.get());
+            if (rollback) {
+                ServiceRollback.sayWhatWasOpened(session, read.getSpec(), updated.get().getSpec());
+            }
             reportAndWait(updated.get(), "service " + updated.get().getSpec().getAnnotations().getName() + " updated",
                     rollback);
         } else if (override.isAsked()) {
