@@ -414,7 +414,12 @@ class NextCommandIT {
     private void backupAndRestore(String day) throws Exception {
         Task saved = hosts.task("shop_db");
         shell("shop").sh("osmia volume backup shop_db.1");
-        assertThat(hosts.task("shop_db").getId()).isEqualTo(saved.getId());
+        if (home.equals(Distribution.HOME)) {
+            assertThat(hosts.task("shop_db").getId()).isEqualTo(saved.getId());
+        } else {
+            // Releases up to 1.3.0 stop the task for a backup.
+            hosts.task("shop_db", saved);
+        }
         awaitTea(day);
         run("shop", REDIS + "flushall; osmia volume restore --overwrite shop_db.1", 0, "shop_db");
         awaitTea(day);
