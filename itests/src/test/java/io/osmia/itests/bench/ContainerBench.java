@@ -6,6 +6,8 @@ import io.osmia.engines.PrivateDocker;
 import io.osmia.engines.PrivateEngine;
 import io.osmia.engines.PrivatePodman;
 import io.osmia.itests.docker.DockerHost;
+import io.osmia.itests.harness.Distribution;
+import io.osmia.itests.harness.Node;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.JoinTokens;
@@ -21,12 +23,15 @@ import java.util.Map;
 /**
  * Real containers under swarm mode and under Osmia, one after the other on machines of the same kind. Both get the same requests of
  * Docker's API, and each time ends with the engine's own event. A user's node is mostly in its first round, so that is repeated on new nodes.
+ * Further new nodes are filled with 100 tasks.
  */
 public final class ContainerBench {
 
     private static final int ROUNDS = Integer.getInteger("osmia.bench.rounds", 3);
     private static final int NEW_NODES = Integer.getInteger("osmia.bench.nodes", 5);
     private static final int TASKS = Integer.getInteger("osmia.bench.containers", 30);
+    private static final int FULL = 100;
+    private static final int LISTINGS = 5;
     private static final int HOSTS = Integer.getInteger("osmia.bench.hosts", 1);
     private static final Duration SETTLE = Duration.ofSeconds(Integer.getInteger("osmia.bench.settle", 600));
     private static final Duration IDLE = Duration.ofSeconds(Integer.getInteger("osmia.bench.seconds", 60));
@@ -40,17 +45,28 @@ public final class ContainerBench {
              "UpdateConfig": {"Parallelism": 10}, "TaskTemplate": {"Networks": [%s], "ForceUpdate": %d, "RestartPolicy": {"Delay": 1},
              "ContainerSpec": {"Image": "%s", "Command": ["sleep", "100000"], "StopSignal": "SIGKILL"}}}""";
 
+    /** @param listing the command that lists the services */
+    private record Front(DockerHost api, Figures.Work listing) {}
+
+    private record Row(String what, String unit) {}
+
+    private interface Scenario {
+        void run(ContainerBench bench) throws Exception;
+    }
+
     private final DockerHost api;
+    private final Figures.Work listing;
     private final List<PrivateEngine> engines;
     private final TaskEvents events;
     private final Daemons daemons;
-    private final Map<String, List<Double>> rows;
+    private final Map<Row, List<Double>> rows;
     private String rowSuffix = ", first round";
 
-    private ContainerBench(DockerHost api, List<PrivateEngine> engines, TaskEvents events, Daemons daemons,
-            Map<String, List<Double>> rows) {
+    private ContainerBench(Front front, List<PrivateEngine> engines, TaskEvents events, Daemons daemons,
+            Map<Row, List<Double>> rows) {
         this.rows = rows;
-        this.api = api;
+        this.api = front.api();
+        this.listing = front.listing();
         this.engines = engines;
         this.events = events;
         this.daemons = daemons;
@@ -59,29 +75,34 @@ public final class ContainerBench {
     /** @param args some of swarm, docker and podman, with commas between them; the last two are Osmia on that engine */
     public static void main(String[] args) throws Exception {
         Figures.machine();
-        Map<String, Map<String, List<Double>>> results = new LinkedHashMap<>();
+        Map<String, Map<Row, List<Double>>> results = new LinkedHashMap<>();
         for (int node = 1; node <= NEW_NODES; node++) {
-            for (String part : (args.length == 0 ? "swarm,docker" : args[0]).split(",", -1)) {
+            for (String part : (args.length == 0 ? "swarm,docker,podman" : args[0]).split(",", -1)) {
                 System.out.println("-- " + part + ", hosts: " + HOSTS + ", run " + node);
-                onNewNodes(part, node == NEW_NODES, results.computeIfAbsent(part, _ -> new LinkedHashMap<>()));
+                Map<Row, List<Double>> rows = results.computeIfAbsent(part, _ -> new LinkedHashMap<>());
+                int laterRounds = node == NEW_NODES ? ROUNDS : 0;
+                onNewNodes(part, rows, ContainerBench::fill);
+                onNewNodes(part, rows, bench -> bench.rounds(laterRounds));
             }
         }
         results.forEach((part, rows) -> {
             System.out.println("-- " + part);
-            rows.forEach((what, seconds) -> Figures.print(what, seconds, "s"));
+            rows.forEach((row, values) -> Figures.print(row.what(), values, row.unit()));
         });
     }
 
-    private static void onNewNodes(String part, boolean isLast, Map<String, List<Double>> rows) throws Exception {
+    private static void onNewNodes(String part, Map<Row, List<Double>> rows, Scenario scenario) throws Exception {
         Path dir = Files.createTempDirectory(Path.of("/var/tmp"), "osmia");
         try (HostCluster cluster = new HostCluster(dir, HOSTS)) {
             List<PrivateEngine> engines = new ArrayList<>();
             for (int host = 1; host <= HOSTS; host++) {
                 engines.add(cluster.own(engine(part, cluster.hosts().node(host))));
             }
-            DockerHost api = part.equals("swarm") ? swarm(cluster, engines) : osmia(cluster, engines);
+            Front front = part.equals("swarm") ? swarm(cluster, engines) : osmia(cluster, engines);
             try (TaskEvents events = new TaskEvents(engines)) {
-                new ContainerBench(api, engines, events, new Daemons(cluster.hosts()), rows).run(isLast ? ROUNDS : 0);
+                ContainerBench bench = new ContainerBench(front, engines, events, new Daemons(cluster.hosts()), rows);
+                bench.call("POST", "/networks/create", "{\"Name\": \"bench\", \"Driver\": \"overlay\"}");
+                scenario.run(bench);
             }
         } finally {
             new ProcessBuilder("rm", "-rf", dir.toString()).inheritIO().start().waitFor();
@@ -97,7 +118,7 @@ public final class ContainerBench {
         };
     }
 
-    private static DockerHost swarm(HostCluster cluster, List<PrivateEngine> engines) throws Exception {
+    private static Front swarm(HostCluster cluster, List<PrivateEngine> engines) throws Exception {
         DockerHost manager = new DockerHost(engines.getFirst().socket());
         String address = cluster.hosts().address(1);
         manager.sh("docker swarm init --default-addr-pool 10.200.0.0/16 --advertise-addr " + address);
@@ -105,10 +126,10 @@ public final class ContainerBench {
         for (PrivateEngine worker : engines.subList(1, HOSTS)) {
             new DockerHost(worker.socket()).sh("docker swarm join --token " + token + " " + address);
         }
-        return manager;
+        return new Front(manager, () -> manager.sh("docker service ls"));
     }
 
-    private static DockerHost osmia(HostCluster cluster, List<PrivateEngine> engines) throws IOException {
+    private static Front osmia(HostCluster cluster, List<PrivateEngine> engines) throws IOException {
         for (int host = 1; host <= HOSTS; host++) {
             switch (engines.get(host - 1)) {
                 case PrivateDocker docker -> cluster.withoutPodman(host)
@@ -117,11 +138,39 @@ public final class ContainerBench {
                         .with(host, "io.osmia.executor.podman.cfg", "socket = " + podman.socket() + "\n");
             }
         }
-        return DockerHost.of(cluster.start(JoinTokens::getWorker).manager());
+        Node manager = cluster.start(JoinTokens::getWorker).manager();
+        return new Front(DockerHost.of(manager), () -> {
+            Distribution.Result listed = manager.installedCli("service", "ls");
+            if (listed.code() != 0) {
+                throw new IOException(listed.err());
+            }
+        });
     }
 
-    private void run(int laterRounds) throws Exception {
-        call("POST", "/networks/create", "{\"Name\": \"bench\", \"Driver\": \"overlay\"}");
+    private void fill() throws Exception {
+        rowSuffix = "";
+        time("first task in a network", () -> create("first", 1, NETWORK));
+        awaitRunning("first", 1);
+        Map<String, Double> before = daemons.seconds();
+        time((FULL - 1) + " more", () -> create("more", FULL - 1, NETWORK));
+        awaitRunning("more", FULL - 1);
+        daemons.seconds().forEach((program, seconds) -> add("    CPU time of " + program + " for each", "ms",
+                1e3 * (seconds - before.getOrDefault(program, 0.0)) / (FULL - 1)));
+        memory(FULL);
+        for (int i = 0; i < LISTINGS; i++) {
+            long begin = System.nanoTime();
+            listing.run();
+            add("a command that lists services", "ms", Figures.millisSince(begin));
+        }
+        remove("more");
+        remove("first");
+    }
+
+    private void memory(int tasks) throws Exception {
+        add("memory with " + tasks + " tasks" + rowSuffix, "MiB", daemons.proportionalMegabytes("sleep"));
+    }
+
+    private void rounds(int laterRounds) throws Exception {
         round(0);
         rowSuffix = ", later rounds";
         for (int round = 1; round <= laterRounds; round++) {
@@ -144,6 +193,7 @@ public final class ContainerBench {
         String start = TASKS + " tasks start in a network";
         Figures.print(start + ", round " + (round + 1), time(start, () -> create(many, TASKS, NETWORK)), "s");
         awaitRunning(many, TASKS);
+        memory(TASKS + 1);
         if (round == ROUNDS) {
             printGrowth("processor time of a start", before, daemons.seconds(), 1e3 / TASKS, "ms");
             printGrowth("of that, living threads of nodes", threads, daemons.threadSeconds(), 1e3 / TASKS, "ms");
@@ -160,8 +210,12 @@ public final class ContainerBench {
         long begin = System.nanoTime();
         work.run();
         double seconds = Figures.millisSince(begin) / 1e3;
-        rows.computeIfAbsent(what + rowSuffix, _ -> new ArrayList<>()).add(seconds);
+        add(what + rowSuffix, "s", seconds);
         return seconds;
+    }
+
+    private void add(String what, String unit, double value) {
+        rows.computeIfAbsent(new Row(what, unit), _ -> new ArrayList<>()).add(value);
     }
 
     private String spec(String name, int replicas, String network, int version) {

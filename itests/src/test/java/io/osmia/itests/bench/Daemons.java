@@ -5,24 +5,46 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The nodes and engines on test hosts, without the shims of containers. */
+/** The nodes and engines on test hosts. Only {@link #proportionalMegabytes} includes the shims of containers. */
 final class Daemons {
 
     private static final Set<String> PROGRAMS = Set.of("java", "dockerd", "containerd", "podman");
 
+    private final Hosts hosts;
     private final List<ProcessHandle> processes = new ArrayList<>();
 
     Daemons(Hosts hosts) throws IOException, InterruptedException {
+        this.hosts = hosts;
         for (int host = 1; host < hosts.client(); host++) {
             hosts.sh(host, "pgrep --ns $$ --nslist net --exact '" + String.join("|", PROGRAMS) + "'").lines()
                     .forEach(pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(processes::add));
         }
+    }
+
+    /** The proportional set size of all processes on the hosts, except those that run this program. */
+    double proportionalMegabytes(String programOfTasks) throws IOException, InterruptedException {
+        Set<ProcessHandle> all = new HashSet<>();
+        for (int host = 1; host < hosts.client(); host++) {
+            hosts.sh(host, "pgrep --ns $$ --nslist net").lines()
+                    .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+                    .flatMap(process -> Stream.concat(Stream.of(process), process.descendants())).forEach(all::add);
+        }
+        double sum = 0;
+        for (ProcessHandle process : all) {
+            try {
+                sum += name(folder(process)).equals(programOfTasks) ? 0 : Figures.proportionalMegabytes(process);
+            } catch (IOException e) {
+                // The process has ended.
+            }
+        }
+        return sum;
     }
 
     double residentMegabytes() throws IOException {

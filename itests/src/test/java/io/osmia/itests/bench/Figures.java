@@ -72,8 +72,17 @@ final class Figures {
         return megabytes(process, "RssAnon:");
     }
 
+    /** Shared pages count in part, so the sum for many processes is right. */
+    static double proportionalMegabytes(ProcessHandle process) throws IOException {
+        return megabytes(process, "smaps_rollup", "Pss:");
+    }
+
     private static double megabytes(ProcessHandle process, String field) throws IOException {
-        for (String line : Files.readAllLines(Path.of("/proc", process.pid() + "", "status"))) {
+        return megabytes(process, "status", field);
+    }
+
+    private static double megabytes(ProcessHandle process, String file, String field) throws IOException {
+        for (String line : Files.readAllLines(Path.of("/proc", process.pid() + "", file))) {
             if (line.startsWith(field)) {
                 return Double.parseDouble(line.replaceAll("[^0-9]", "")) / 1024;
             }
