@@ -1,7 +1,6 @@
 package io.osmia.itests.dashboard;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.wire.UpdateCodes;
 import io.osmia.wire.osmia.ListTeamsRequest;
 import io.osmia.wire.osmia.Team;
@@ -98,7 +97,8 @@ class DashboardFormsIT extends OneManager {
         osmia("team create escaped");
         browser.go("/teams").click("Change").type("Tasks", "7").press(ESCAPE).awaitGone("Cancel");
         osmia("team update escaped --tasks 9");
-        browser.await("of 9").click("Change").await("Cancel").click("Change").await("Someone else changed the task quota").click("Cancel");
+        browser.await("of 9").click("Change").await("Cancel").click("Change")
+                .await("Someone else changed the task quota").click("Cancel");
         osmia("team rm escaped");
     }
 

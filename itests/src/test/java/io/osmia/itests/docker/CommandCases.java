@@ -2,7 +2,6 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonObject;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.network.HostCluster;
@@ -179,7 +178,8 @@ abstract class CommandCases {
                   web: {image: IMAGE, depends_on: [db], deploy: {replicas: 0}}
                 """.replace("IMAGE", IMAGE);
         Path file = Files.writeString(dir.resolve("private.yml"), text);
-        assertThat(cluster.manager().cli("stack", "deploy", "--detach", "-c", file.toString(), "private").code()).isZero();
+        assertThat(cluster.manager().cli("stack", "deploy", "--detach", "-c", file.toString(), "private").code())
+                .isZero();
         String deploy = "docker stack deploy --resolve-image never -c " + file + " private";
 
         docker.sh(deploy);

@@ -2,7 +2,6 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateRegistry;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.harness.Cluster;
@@ -71,14 +70,19 @@ class DockerClusterIT {
                 """);
         await("the output", () -> follower.sh("docker service logs --raw web").equals("up\nup"));
         Path followed = dir.resolve("followed");
-        Process following = new ProcessBuilder(DockerHost.COMMAND, "-H", "unix://" + follower.socket(), "service", "logs", "-f", "--raw", "web")
+        Process following = new ProcessBuilder(DockerHost.COMMAND, "-H", "unix://" + follower.socket(), "service",
+                "logs", "-f", "--raw", "web")
                 .redirectErrorStream(true).redirectOutput(followed.toFile()).start();
         try {
             await("the lines are followed", () -> Files.readString(followed).equals("up\nup\n"));
             leader.kill();
             leader.launch();
-            await("a leader takes the update", () -> follower.attempt("docker service update -d --replicas 3 --args 'sh -c \"echo new; exec sleep 1000\"' web").code() == 0);
-            await("the output continues", () -> !following.isAlive() || Files.readString(followed).endsWith("new\nnew\nnew\n"));
+            await("a leader takes the update",
+                    () -> follower.attempt(
+                            "docker service update -d --replicas 3 --args 'sh -c \"echo new; exec sleep 1000\"' web")
+                            .code() == 0);
+            await("the output continues",
+                    () -> !following.isAlive() || Files.readString(followed).endsWith("new\nnew\nnew\n"));
             assertThat(followed).hasContent("up\nup\nnew\nnew\nnew\n");
         } finally {
             following.destroyForcibly();

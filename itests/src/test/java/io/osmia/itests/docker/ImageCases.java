@@ -2,7 +2,6 @@ package io.osmia.itests.docker;
 
 import static io.osmia.itests.network.HostCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.gson.JsonElement;
 import com.google.protobuf.MessageLite;
 import io.grpc.CallOptions;
@@ -88,8 +87,10 @@ abstract class ImageCases {
         for (String script : scripts) {
             String name = repository + ":" + (images.size() + 1);
             Path archive = Files.createTempFile(host.dir(), "image", ".tar");
-            builder.sh("docker run --name step --network none %s sh -c '%s'; docker commit step %s; docker rm step; docker save -o %s %3$s"
-                    .formatted(images.isEmpty() ? OneHost.IMAGE : images.getLast().name(), script, name, archive));
+            builder.sh(
+                    "docker run --name step --network none %s sh -c '%s'; docker commit step %s; docker rm step; docker save -o %s %3$s"
+                            .formatted(images.isEmpty() ? OneHost.IMAGE : images.getLast().name(), script, name,
+                                    archive));
             images.add(new Saved(name, builder.call("GET", "/images/" + name + "/json", "").json(), archive));
         }
         for (Saved image : images.reversed()) {
@@ -127,7 +128,8 @@ abstract class ImageCases {
         String name = "localhost/missed" + late + ":1";
         List<Saved> versions = new ArrayList<>();
         for (String word : List.of("first", "second")) {
-            versions.addAll(buildElsewhere(host.engine(OneHost.DOCKER), name.replace(":1", ""), "echo " + word + " >/word"));
+            versions.addAll(
+                    buildElsewhere(host.engine(OneHost.DOCKER), name.replace(":1", ""), "echo " + word + " >/word"));
         }
 
         bytesToCopy(versions.getFirst(), reached);
@@ -140,8 +142,9 @@ abstract class ImageCases {
     }
 
     private String wordOfTask(String image, String node) throws Exception {
-        docker.sh("docker service create -d --no-resolve-image --restart-condition none --name word --constraint node.hostname=="
-                + node + " " + image + " cat /word");
+        docker.sh(
+                "docker service create -d --no-resolve-image --restart-condition none --name word --constraint node.hostname=="
+                        + node + " " + image + " cat /word");
         try {
             String state = "docker service ps --no-trunc --format '{{.CurrentState}} {{.Error}}' word";
             await("the task has ended", () -> docker.sh(state).matches("(Complete|Failed|Rejected) .*"));
@@ -172,7 +175,8 @@ abstract class ImageCases {
                 .only(node -> List.of(nodes).contains(NodeName.of(node)));
         assertThat(ImageCopy.copy(engines, image.name(), image.inspection(),
                 () -> Files.newInputStream(image.archive()))).containsExactlyElementsOf(
-                        Stream.of(nodes).map(node -> new ImageCopy.Outcome(node, ImageCopy.Result.COPIED, "")).toList());
+                        Stream.of(nodes).map(node -> new ImageCopy.Outcome(node, ImageCopy.Result.COPIED, ""))
+                                .toList());
         return sent.get();
     }
 

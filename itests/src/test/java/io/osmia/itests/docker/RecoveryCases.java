@@ -4,7 +4,6 @@ import static io.osmia.itests.docker.OneHost.DOCKER;
 import static io.osmia.itests.docker.OneHost.PODMAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.osmia.engines.PrivateEngine;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.cluster.PluginJars;
@@ -129,9 +128,10 @@ abstract class RecoveryCases {
         run("mobile", "-e constraint:node==~n2 -e reschedule:on-node-failure");
         run("fixed", "-e constraint:node==n2 -v ofcontainer:/data");
         host.engine(PODMAN).sh("docker volume create ofmachine");
-        HostCluster.await("the node has reported its volumes", () -> LocalVolumesGrpc.newBlockingStub(cluster.manager().channel())
-                .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getVolumesList().stream()
-                .anyMatch(volume -> volume.getName().equals("ofmachine")));
+        HostCluster.await("the node has reported its volumes",
+                () -> LocalVolumesGrpc.newBlockingStub(cluster.manager().channel())
+                        .listSlotVolumes(ListSlotVolumesRequest.getDefaultInstance()).getVolumesList().stream()
+                        .anyMatch(volume -> volume.getName().equals("ofmachine")));
         run("unwanted", "-e constraint:node==n2");
         awaitList("n2/fixed running", "n2/mobile running", "n2/unwanted running");
 
@@ -146,7 +146,8 @@ abstract class RecoveryCases {
                         .contains("volume " + volume + " is on node n2, which does not answer");
             }
             assertThat(docker.failure(create.formatted("fresh"))).contains("docker volume create fresh");
-            docker.sh("docker volume create fresh; docker rm $(" + create.formatted("fresh") + "); docker volume rm fresh");
+            docker.sh("docker volume create fresh; docker rm $(" + create.formatted("fresh")
+                    + "); docker volume rm fresh");
             cluster.on(DOCKER).kill();
             cluster.on(DOCKER).launch();
             awaitList("n1/mobile running", "n2/fixed unreachable");
