@@ -64,7 +64,8 @@ public final class GlobalOrchestrator extends ServiceOrchestrator {
             Service service = view.get(Table.SERVICES, id);
             if (STAGED_UPDATE.get(view, id).getPhase() != Phase.NONE) {
                 mark(id);
-            } else if (service != null) {
+            } else if (service != null && !isMarked(id)) {
+                // A marked service gets its whole diff next. An update that begins there would adopt a task that is created here.
                 TaskDiff diff = GlobalDiff.of(
                         view, service, placement, node, there.getOrDefault(id, List.of()));
                 edits.addAll(edits(view, service, diff, now));

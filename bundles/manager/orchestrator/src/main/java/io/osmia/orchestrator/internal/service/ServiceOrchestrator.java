@@ -336,6 +336,10 @@ public abstract class ServiceOrchestrator implements Reconciler {
         services.add(serviceId);
     }
 
+    boolean isMarked(String serviceId) {
+        return services.contains(serviceId);
+    }
+
     @Override
     public @Nullable Instant deadline() {
         if (next == Part.TAKE_OVER || !services.isEmpty() || !nodes.isEmpty()) {

@@ -6,10 +6,12 @@ import io.osmia.orchestrator.internal.slot.PlannedStops;
 import io.osmia.orchestrator.internal.slot.RolloutRecords;
 import io.osmia.orchestrator.internal.slot.SetPolicy;
 import io.osmia.orchestrator.internal.slot.SlotFacts;
+import io.osmia.orchestrator.internal.slot.SlotPlan;
 import io.osmia.orchestrator.internal.slot.SlotPlanner;
 import io.osmia.orchestrator.internal.slot.SlotQueue;
 import io.osmia.orchestrator.internal.slot.SlotWriter;
 import io.osmia.orchestrator.internal.slot.UpdateNeed;
+import io.osmia.orchestrator.internal.slot.UpdateRules;
 import io.osmia.orchestrator.internal.start.StartOrder;
 import io.osmia.orchestrator.internal.task.SlotKey;
 import io.osmia.orchestrator.internal.task.SlotTasks;
@@ -45,7 +47,7 @@ final class SlotPass {
     /** The slots of the present pass. */
     private List<SlotKey> due = List.of();
 
-    /** @param review gets the id of a service that has to begin an update */
+    /** @param review gets the id of a service that has to begin an update, or whose diff may refill a slot */
     SlotPass(SetPolicy.Parts parts, TaskFactory tasks, StartOrder order, Predicate<ServiceSpec> owns,
             Consumer<String> review) {
         this.parts = parts;
@@ -120,7 +122,12 @@ final class SlotPass {
         SlotWriter writer = new SlotWriter(tasks, new PlannedStops());
         forEachDue(view, now, (policy, key) -> {
             SlotFacts facts = policy.slot(key);
-            queue.planned(key, writer.write(facts, SlotPlanner.decide(facts, false), edits));
+            SlotPlan plan = writer.write(facts, SlotPlanner.decide(facts, false), edits);
+            queue.planned(key, plan);
+            if (plan.vacates(facts) && facts.takesTasks() && UpdateRules.of(policy.service).rollback()) {
+                // A rollback refills a slot that the restart policy gives up (rule 3.1.1).
+                review.accept(key.service());
+            }
             if (rollouts.has(key.service())) {
                 rollouts.slotChanged(key, now);
             } else if (policy.mayRoll() && UpdateNeed.of(facts).isOpen()) {

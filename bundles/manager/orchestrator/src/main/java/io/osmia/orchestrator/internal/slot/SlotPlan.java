@@ -94,6 +94,12 @@ public record SlotPlan(List<Action> actions, String reason, Instant due, Concern
                 Collections.max(List.of(concern, other.concern)));
     }
 
+    /** Whether the plan stops the last of the slot's wanted tasks, and creates no successor. */
+    public boolean vacates(SlotFacts slot) {
+        int stops = all(Stop.class).size();
+        return stops > 0 && all(Create.class).isEmpty() && stops == slot.wanted().size();
+    }
+
     <A extends Action> List<A> all(Class<A> kind) {
         return actions.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
