@@ -10,6 +10,7 @@ import io.osmia.wire.osmia.OwnTraffic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -217,8 +218,10 @@ public final class KnownNetwork {
 
     /** The tasks of this node that have a preserve-source port. */
     public List<String> tasksWithSource() {
+        Map<String, Boolean> byService = new HashMap<>();
         return ownTasks().stream()
-                .filter(task -> ports(task).stream().anyMatch(PortPublication.Port::preserveSource))
+                .filter(task -> byService.computeIfAbsent(serviceOf(task).getServiceId(),
+                        _ -> ports(task).stream().anyMatch(PortPublication.Port::preserveSource)))
                 .toList();
     }
 

@@ -9,6 +9,12 @@ public interface Interfaces {
     /** Gives the namespace of a process a name. The node has created a named namespace before. */
     void attach(String namespace, long pid) throws IOException;
 
+    /** False if only the file of the namespace is left. */
+    boolean canEnter(String namespace) throws InterruptedException;
+
+    /** False also if the interface is missing. */
+    boolean isUp(String namespace, String name) throws IOException, InterruptedException;
+
     /** Replaces a port of the same name. The peer is set up last, so one that is up is complete. */
     void add(SwitchPort port) throws IOException, InterruptedException;
 

@@ -25,6 +25,22 @@ public final class NetlinkInterfaces implements Interfaces {
     }
 
     @Override
+    public boolean canEnter(String namespace) throws InterruptedException {
+        try {
+            return Namespaces.open(namespace, () -> true);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean isUp(String namespace, String name) throws IOException, InterruptedException {
+        try (RouteSocket socket = new RouteSocket(namespace)) {
+            return socket.isUp(name);
+        }
+    }
+
+    @Override
     public void add(SwitchPort port) throws IOException, InterruptedException {
         int peerNamespace = Namespaces.openFile(KernelNames.path(port.namespace()));
         try (RouteSocket inSwitch = new RouteSocket(KernelNames.network(port.vni()));

@@ -95,6 +95,12 @@ final class RouteSocket extends NetlinkSocket {
         change("set " + name + " up", RTM_SETLINK, 0, link(AF_UNSPEC, 0, IFF_UP), attribute(IFLA_IFNAME, name));
     }
 
+    boolean isUp(String name) throws IOException {
+        write(RTM_GETLINK, REQUEST, link(AF_UNSPEC, 0, 0), attribute(IFLA_IFNAME, name));
+        ByteBuffer answer = receive();
+        return !isError(answer) && (answer.getInt(NETLINK_HEADER + 8) & IFF_UP) != 0;
+    }
+
     void setDefaultRoute(String gateway) throws IOException {
         byte[] rtmsg =
                 struct(12).put(0, Libc.AF_INET).put(4, RT_TABLE_MAIN).put(5, RTPROT_BOOT).put(7, RTN_UNICAST).array();

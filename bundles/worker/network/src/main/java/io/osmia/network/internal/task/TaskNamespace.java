@@ -62,7 +62,7 @@ public final class TaskNamespace {
     public boolean enter(OptionalLong holder) throws IOException, InterruptedException {
         String pid = Long.toString(holder.orElse(0));
         if (KernelNames.exists(namespace)) {
-            if (holder.isEmpty() ? inside.succeeds("true")
+            if (holder.isEmpty() ? interfaces.canEnter(namespace)
                     : Files.isSameFile(Path.of("/proc", pid, "ns/net"), Path.of(KernelNames.path(namespace)))) {
                 return false;
             }
@@ -134,8 +134,8 @@ public final class TaskNamespace {
     }
 
     /** An interface is set up last, so one that is up is complete. */
-    private boolean isMissing(String name) throws InterruptedException {
-        return inside.shows("ip", "link", "show", "dev", name, "up").isBlank();
+    private boolean isMissing(String name) throws IOException, InterruptedException {
+        return !interfaces.isUp(namespace, name);
     }
 
     private void add(String name, Link link) throws IOException, InterruptedException {

@@ -60,6 +60,22 @@ class NetlinkInterfacesTest {
     }
 
     @Test
+    void anInterfaceThatIsMissingOrDownIsNotUp() throws Exception {
+        assertThat(interfaces.isUp(task, "eth0")).isFalse();
+        interfaces.add(port("10.0.1.2"));
+        assertThat(interfaces.isUp(task, "eth0")).isTrue();
+        run("ip -n " + task + " link set eth0 down");
+        assertThat(interfaces.isUp(task, "eth0")).isFalse();
+    }
+
+    @Test
+    void theFileOfAFormerNamespaceCannotBeEntered() throws Exception {
+        assertThat(interfaces.canEnter(task)).isTrue();
+        run("umount " + KernelNames.path(task));
+        assertThat(interfaces.canEnter(task)).isFalse();
+    }
+
+    @Test
     void aProcessThatHasEndedLeavesNoNamespace() {
         String namespace = task + "-ended";
 

@@ -12,6 +12,16 @@ public record RecordedInterfaces(List<String> commands) implements Interfaces {
     }
 
     @Override
+    public boolean canEnter(String namespace) {
+        return true;
+    }
+
+    @Override
+    public boolean isUp(String namespace, String name) {
+        return false;
+    }
+
+    @Override
     public void add(SwitchPort port) {
         commands.add("port %s to %s %s %s/%d".formatted(port.name(), port.namespace(), port.peer(), port.address(),
                 port.bits()));

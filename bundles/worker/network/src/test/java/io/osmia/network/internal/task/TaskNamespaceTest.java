@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.network.internal.facts.Facts;
 import io.osmia.network.internal.kernel.RecordedInterfaces;
 import io.osmia.network.internal.task.TaskNamespace.Link;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -17,9 +16,6 @@ class TaskNamespaceTest {
     private String interfaces = "2: eth0@if9: <UP> mtu 1500 \\    link/ether 02:42:ac:11:00:02 link-netnsid 0\n";
     private final TaskNamespace connection = new TaskNamespace((input, command) -> {
         String words = String.join(" ", command).replace("nsenter --net=/run/netns/", "");
-        if (words.contains("link show dev")) {
-            throw new IOException("there is no such interface");
-        }
         if (words.endsWith("link show type veth")) {
             return interfaces;
         }
