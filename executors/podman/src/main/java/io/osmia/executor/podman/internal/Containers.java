@@ -133,6 +133,10 @@ final class Containers {
                         Json.text(found, "ResolvConfPath")));
     }
 
+    boolean isKnownToRun(String name) {
+        return known.get(name) instanceof ContainerState seen && seen.runs();
+    }
+
     /** Whether the container may have ended although Podman reports it as running. */
     boolean mayHaveEndedUnseen(String name) {
         ContainerState seen = known.get(name);

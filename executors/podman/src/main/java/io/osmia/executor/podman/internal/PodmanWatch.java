@@ -156,7 +156,11 @@ final class PodmanWatch extends EngineWatch {
 
     private void tell(String line) {
         if (Json.parse(line).orElse(null) instanceof JsonObject event) {
-            containerEvents.wake(Json.text(Json.object(Json.object(event, "Actor"), "Attributes"), "name"));
+            String name = Json.text(Json.object(Json.object(event, "Actor"), "Attributes"), "name");
+            // The event of a start arrives after its answer, and would only cost another inspection.
+            if (!Json.text(event, "Action").equals("start") || !containers.isKnownToRun(name)) {
+                containerEvents.wake(name);
+            }
         } else {
             LOG.debug("Podman sent an unreadable event: {}", line);
             containerEvents.wakeAll();
