@@ -166,15 +166,18 @@
     <okhttp.version>5.5.1</okhttp.version>
     <okio.version>3.18.1</okio.version>
     <picocli.version>4.7.7</picocli.version>
-    <preact.version>10.28.0</preact.version>
+    <!-- The later WebJars, up to 10.28.0, have CVE-2026-22028. Take 10.28.2 or newer once it has a WebJar. -->
+    <preact.version>10.26.4</preact.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.9</re2j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <sshd.version>2.21.0</sshd.version>
     <!-- The newest of this WebJar; npm has later ones. -->
     <xterm.version>4.9.0</xterm.version>
+    <!-- 3.3.1 declares the same gRPC and Netty, and its ratis-metrics-default could not be downloaded. -->
     <ratis.version>3.3.0</ratis.version>
-    <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
+    <!-- Newer than Ratis declares, for the security fixes of its gRPC and Netty. -->
+    <ratis.thirdparty.version>1.1.2</ratis.thirdparty.version>
     <slf4j.version>2.0.20</slf4j.version>
     <!-- What belongs to docker-java; inside its bundle. -->
     <jackson.version>2.23.1</jackson.version>
