@@ -9,6 +9,7 @@ import io.osmia.orchestrator.internal.slot.SlotState.Settled;
 import io.osmia.orchestrator.internal.slot.SlotState.Waiting;
 import io.osmia.orchestrator.internal.start.Hold;
 import io.osmia.orchestrator.internal.task.Origins;
+import io.osmia.volumerecords.DataScheduling;
 import io.osmia.wire.osmia.SlotProgress;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
@@ -103,7 +104,9 @@ public sealed interface UpdateNeed {
             return SlotFacts.isTroubled(candidate) && facts.isOutdated(candidate) && !isTried ? new Admission()
                     : new Later();
         }
-        if (replacement.needsAdmission() && (replacement.isReady() || !hasHadItsTurn(candidate))) {
+        // A stopped slot gives up its turn at once, so it gets the next one only after its start.
+        boolean isStopped = DataScheduling.isStopped(facts.view(), candidate);
+        if (replacement.needsAdmission() && !isStopped && (replacement.isReady() || !hasHadItsTurn(candidate))) {
             return new Admission();
         }
         return taken(facts, candidate, replacement.isReady() ? List.of(slot.current()) : List.of());
