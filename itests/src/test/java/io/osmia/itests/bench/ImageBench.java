@@ -66,8 +66,11 @@ public final class ImageBench {
         List<PrivateEngine> nodes = IntStream.rangeClosed(1, NODES).mapToObj(hosts::engine).toList();
         for (PrivateEngine engine : Stream.concat(Stream.of(laptop), nodes.stream()).toList()) {
             registry.serve(engine);
-            new DockerHost(engine.socket()).sh("docker login -u %s -p %s %s"
-                    .formatted(PrivateRegistry.USER, PrivateRegistry.PASSWORD, registry.address()));
+            // Podman 4.3 refuses a login to a registry without TLS.
+            new DockerHost(engine.socket()).sh("""
+                    mkdir -p $DOCKER_CONFIG
+                    echo '{"auths": {"%s": {"auth": "'$(printf %s:%s | base64)'"}}}' >$DOCKER_CONFIG/config.json"""
+                    .formatted(registry.address(), PrivateRegistry.USER, PrivateRegistry.PASSWORD));
         }
         for (int round = 0; round <= ROUNDS; round++) {
             String what = round == 0 ? "the whole image, " : "a changed layer, ";
