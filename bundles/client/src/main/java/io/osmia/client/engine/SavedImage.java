@@ -1,6 +1,5 @@
 package io.osmia.client.engine;
 
-import com.google.common.io.ByteStreams;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonParseException;
@@ -11,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -51,6 +51,7 @@ final class SavedImage implements Closeable {
     private static final int LARGEST_JSON = 8 << 20;
     private static final int MOST_ENTRIES = 10_000;
 
+    private static final int PIECE = 128 << 10;
     private static final int BLOCK = 512;
     private static final int NAME_BYTES = 100;
     private static final int MODE_AT = 100;
@@ -86,8 +87,13 @@ final class SavedImage implements Closeable {
         FileChannel file = FileChannel.open(Files.createTempFile(folder, "osmia-image", ".tar"),
                 StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
         try (InputStream in = archive.open()) {
-            if (ByteStreams.limit(in, room).transferTo(Channels.newOutputStream(file)) == room) {
-                throw new IOException(folder + " has too little free space for a temporary copy");
+            OutputStream out = Channels.newOutputStream(file);
+            byte[] piece = new byte[PIECE];
+            for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+                if (file.position() + count > room) {
+                    throw new IOException(folder + " has too little free space for a temporary copy");
+                }
+                out.write(piece, 0, count);
             }
             return new SavedImage(file);
         } catch (JsonParseException | IllegalArgumentException e) {
@@ -99,9 +105,9 @@ final class SavedImage implements Closeable {
         }
     }
 
-    /** Whether an image with this size in its inspection can be handled. containerd's store reports the compressed size. */
+    /** Whether an image with this size in its inspection can be handled. Its archive is a little larger. */
     static boolean fits(long bytes, Path folder) {
-        return bytes < LARGEST && 4 * bytes < room(folder);
+        return bytes < LARGEST && bytes + bytes / 8 < room(folder);
     }
 
     private static long room(Path folder) {

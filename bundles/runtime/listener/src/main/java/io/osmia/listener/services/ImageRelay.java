@@ -8,6 +8,7 @@ import io.osmia.client.engine.ImageCopy.Outcome;
 import io.osmia.client.engine.ImageLoad;
 import io.osmia.client.engine.ImageSurvey;
 import io.osmia.client.engine.NodeEngines;
+import io.osmia.model.ImageReference;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.PushedImage;
 import io.osmia.wire.osmia.SpreadImageRequest;
@@ -17,8 +18,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies images from node to node, through the leader. A refusal is thrown with FAILED_PRECONDITION.
@@ -27,6 +31,8 @@ import java.util.function.Predicate;
  * @param folder for temporary copies of archives
  */
 record ImageRelay(NodeEngines engines, PushedImages records, Path folder) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ImageRelay.class);
 
     private static final int MOST_SOURCES = 3;
 
@@ -65,17 +71,30 @@ record ImageRelay(NodeEngines engines, PushedImages records, Path folder) {
         ImageSurvey sources = survey(load, node -> pushed.getNodeIdsList().contains(node.getId()));
         if (!sources.holders().isEmpty()) {
             begin.run();
-            for (Outcome outcome : copy(load, sources.holders(), own.lacking()).values()) {
-                if (outcome.result() != ImageCopy.Result.COPIED) {
-                    throw refusal("image " + name + " cannot be copied to this node: " + outcome.reason());
-                }
+            Optional<String> failure = failureOfCopy(load, sources.holders(), own.lacking());
+            if (failure.isEmpty()) {
+                return;
             }
+            if (hasOther || ImageReference.parse(name).filter(ImageReference::hasRegistry).isEmpty()) {
+                throw refusal(failure.get());
+            }
+            LOG.info("{}; node {} tries its registry", failure.get(), nodeId);
         } else if (hasOther && sources.others().isEmpty() && !sources.unreachable().isEmpty()) {
             throw refusal("this node has missed the last push of image " + name
                     + ", and the nodes that have it are down; start one of them, or repeat 'osmia image push'");
-        } else {
-            // The pushed version is gone, so the node uses what it has or pulls.
-            records.addNodes(name, load.image(), own.lacking());
+        }
+        // From now on the node uses what it has or pulls.
+        records.addNodes(name, load.image(), own.lacking());
+    }
+
+    private Optional<String> failureOfCopy(ImageLoad load, List<Node> holders, List<Node> targets) {
+        try {
+            return copy(load, holders, targets).values().stream()
+                    .filter(outcome -> outcome.result() != ImageCopy.Result.COPIED).findAny()
+                    .map(outcome -> "image " + load.name() + " cannot be copied to node " + outcome.node() + ": "
+                            + outcome.reason());
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -83,7 +102,7 @@ record ImageRelay(NodeEngines engines, PushedImages records, Path folder) {
         return ImageSurvey.of(engines.only(nodes), load.name(), load.image());
     }
 
-    private Map<Node, Outcome> copy(ImageLoad load, List<Node> holders, List<Node> targets) {
+    private Map<Node, Outcome> copy(ImageLoad load, List<Node> holders, List<Node> targets) throws IOException {
         NodeEngines lacking = engines.only(targets::contains);
         String failure = "no node has it";
         for (Node source : holders.stream().sorted(ImageCopy.SOURCE_ORDER).limit(MOST_SOURCES).toList()) {
@@ -104,7 +123,7 @@ record ImageRelay(NodeEngines engines, PushedImages records, Path folder) {
                 failure = String.valueOf(e.getStatus().getDescription());
             }
         }
-        throw refusal("image " + load.name() + " cannot be copied from another node: " + failure
+        throw new IOException("image " + load.name() + " cannot be copied from another node: " + failure
                 + "; repeat 'osmia image push'");
     }
 

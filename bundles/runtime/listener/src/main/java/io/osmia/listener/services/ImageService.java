@@ -84,7 +84,7 @@ public final class ImageService extends ImagesGrpc.ImagesImplBase {
         try {
             work.run(new ImageRelay(NodeEngines.of(OsmiaClient.over(channel)), records, folder));
         } catch (IOException e) {
-            throw Status.FAILED_PRECONDITION.withDescription("the image cannot be copied: " + e.getMessage())
+            throw Status.FAILED_PRECONDITION.withDescription(e.getMessage())
                     .asRuntimeException();
         } finally {
             channel.shutdownNow();
