@@ -87,6 +87,11 @@ public record ImageReference(String domain, String path, String tag, String dige
                 .orElse(text);
     }
 
+    /** The name as it is written, with {@code latest} if it has no tag. An engine takes a name without one for all of its tags. */
+    public static String withTag(String name) {
+        return name.matches(".*:[^/]*") ? name : name + ":latest";
+    }
+
     /** The whole reference, in a form that {@link #parse} accepts. */
     @Override
     public String toString() {

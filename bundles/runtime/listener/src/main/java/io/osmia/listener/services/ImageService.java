@@ -69,14 +69,10 @@ public final class ImageService extends ImagesGrpc.ImagesImplBase {
             throw Status.NOT_FOUND.withDescription("this node has no task " + request.getTaskId()).asRuntimeException();
         }
         String image = task.getSpec().getContainer().getImage();
-        records.get(image).ifPresent(pushed -> run(relay -> relay.fetch(task.getNodeId(), withTag(image), pushed,
-                () -> answer.onNext(ImageCopyBegun.getDefaultInstance()))));
+        records.get(image)
+                .ifPresent(pushed -> run(relay -> relay.fetch(task.getNodeId(), ImageReference.withTag(image), pushed,
+                        () -> answer.onNext(ImageCopyBegun.getDefaultInstance()))));
         answer.onCompleted();
-    }
-
-    /** Without a tag, an engine would save all images of the repository. */
-    private static String withTag(String image) {
-        return image.matches(".*:[^/]*") ? image : image + ":latest";
     }
 
     private void run(Work work) {

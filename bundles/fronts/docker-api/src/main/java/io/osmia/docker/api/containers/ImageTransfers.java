@@ -9,6 +9,7 @@ import io.osmia.docker.api.json.Json;
 import io.osmia.docker.api.routing.Request;
 import io.osmia.docker.api.routing.Routes;
 import io.osmia.http.HttpException;
+import io.osmia.model.ImageReference;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;
@@ -64,7 +65,8 @@ final class ImageTransfers {
         String repository = request.parameter("repo");
         String tag = request.parameter("tag");
         for (ImageCopy.Outcome outcome : importer.distribute(repository.isEmpty() ? id
-                : tag.isEmpty() ? tagged(repository) : repository.replaceFirst(":[^/]*$", "") + ":" + tag)) {
+                : tag.isEmpty() ? ImageReference.withTag(repository)
+                        : repository.replaceFirst(":[^/]*$", "") + ":" + tag)) {
             if (outcome.result() == ImageCopy.Result.SKIPPED) {
                 status(outcome.node(), "skipped: " + outcome.reason());
             }
@@ -72,10 +74,6 @@ final class ImageTransfers {
         JsonObject message = new JsonObject();
         message.addProperty("status", id);
         send(message);
-    }
-
-    private static String tagged(String name) {
-        return name.matches(".*:[^/]*") ? name : name + ":latest";
     }
 
     private void toAll(String path) throws IOException {
@@ -129,7 +127,7 @@ final class ImageTransfers {
             return;
         }
         for (String name : request.exchange().query().getOrDefault("t", List.of())) {
-            String tagged = tagged(name);
+            String tagged = ImageReference.withTag(name);
             try {
                 for (ImageCopy.Outcome outcome : builder.distribute(tagged)) {
                     if (!request.flag("q")) {
