@@ -128,6 +128,7 @@
     <felix.framework.version>8.1.0</felix.framework.version>
     <felix.scr.version>2.3.0</felix.scr.version>
     <felix.configadmin.version>1.10.0</felix.configadmin.version>
+    <!-- The parent of 1.2.0, gogo-parent 7, could not be downloaded. -->
     <felix.gogo.runtime.version>1.1.6</felix.gogo.runtime.version>
     <felix.gogo.jline.version>1.1.8</felix.gogo.jline.version>
     <osgi.component.version>1.5.1</osgi.component.version>
@@ -153,7 +154,7 @@
 
     <!-- Other libraries. The three Bouncy Castle jars always move together. -->
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <docker-java.version>3.7.1</docker-java.version>
     <htm.version>3.1.1</htm.version>
     <!-- JLine 4 is a new major version, with which the console has not been tested. -->
@@ -161,7 +162,7 @@
     <!-- Kotlin and Okio are those that OkHttp was built with; all three are inside one bundle. -->
     <kotlin.version>2.1.21</kotlin.version>
     <jagged.version>1.0.0</jagged.version>
-    <acme4j.version>4.0.0</acme4j.version>
+    <acme4j.version>5.1.0</acme4j.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <okhttp.version>5.5.1</okhttp.version>
     <okio.version>3.18.1</okio.version>
