@@ -1,6 +1,7 @@
 package io.osmia.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import io.osmia.wire.swarmkit.Mount;
 import io.osmia.wire.swarmkit.NetworkAttachmentConfig;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.nio.file.Path;
@@ -38,6 +39,22 @@ class ProtectionsTest {
         assertThat(spec.getTask().getResources().getLimits().getMemoryBytes()).isEqualTo(64 << 20);
         assertThat(spec.getTask().getResources().getLimits().getNanoCpus()).isEqualTo(500_000_000);
         assertThat(folder.warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"enabled,false,false,false", "disabled,true,false,false", "writable,false,true,false",
+            "readonly,false,false,true"})
+    void aBindMountLimitsTheMountsBelowItsSource(String value, boolean leftOut, boolean writable, boolean readOnly) {
+        for (boolean compose : List.of(false, true)) {
+            folder.compose = compose;
+            Mount.BindOptions options = folder
+                    .spec("volumes: [{type: bind, source: /srv, target: /srv, read_only: true, bind: {recursive: "
+                            + value + "}}]")
+                    .getTask().getContainer().getMounts(0).getBindOptions();
+
+            assertThat(List.of(options.getNonrecursive(), options.getReadonlynonrecursive(),
+                    options.getReadonlyforcerecursive())).containsExactly(leftOut, writable, readOnly);
+        }
     }
 
     @ParameterizedTest

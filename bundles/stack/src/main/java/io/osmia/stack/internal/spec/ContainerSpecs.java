@@ -218,6 +218,7 @@ public final class ContainerSpecs {
         if (mount.has("bind")) {
             spec.getBindOptionsBuilder()
                     .setPropagation(mount.get("bind").get("propagation").oneOf(Mount.BindOptions.Propagation.RPRIVATE));
+            mount.get("bind").get("recursive").oneOf(BindRecursion.ENABLED).applyTo(spec.getBindOptionsBuilder());
         }
         if (mount.get(StackSpecs.CREATES_SOURCE).isTrue()) {
             spec.getBindOptionsBuilder().setCreatemountpoint(true);

@@ -120,7 +120,8 @@ public final class Exporter {
                 .put("source", source(mount))
                 .put("target", mount.getTarget())
                 .put("read_only", mount.getReadonly())
-                .put("bind", new Section().putUnlessFirst("propagation", mount.getBindOptions().getPropagation()))
+                .put("bind", new Section().putUnlessFirst("propagation", mount.getBindOptions().getPropagation())
+                        .putUnlessFirst("recursive", BindRecursion.of(mount.getBindOptions())))
                 .put("volume",
                         new Section().put("nocopy", mount.getVolumeOptions().getNocopy()).put("subpath",
                                 mount.getVolumeOptions().getSubpath())
