@@ -6,7 +6,7 @@ export const registry = (image) =>
   /^(localhost|[^/]*[.:A-Z][^/]*)\//.exec(image)?.[1] ?? (/^osmia\/host(:|$)/.test(image) ? '' : 'docker.io');
 
 /**
- * Sets the image with the digest and the platforms that its registry names now.
+ * Sets the image with the digest and the platforms that its registry names now, or else its last pushed version.
  * @param {Wire.TaskSpec} task @param {string} image
  * @returns {Promise<string>} a warning, or empty
  */
@@ -17,10 +17,14 @@ export async function setImage(task, image) {
   if (registry(image) !== registry(container.image)) Object.assign(container, { pullOptions: undefined });
   // The platforms were resolved with the former digest.
   if (task.placement && container.image.includes('@') && container.image !== image) task.placement.platforms = [];
-  const { digest, platforms, problem } = await call('Registries/ResolveImage', {
+  const { digest, platforms, problem, pushedImage } = await call('Registries/ResolveImage', {
     image,
     registryAuth: container.pullOptions?.registryAuth,
   });
+  if (pushedImage) {
+    container.image = pushedImage;
+    return '';
+  }
   container.image =
     digest && !image.includes('@') ? `${image}${/:[^/]*$/.test(image) ? '' : ':latest'}@${digest}` : image;
   if (platforms.length) task.placement = { ...task.placement, platforms };

@@ -43,7 +43,7 @@ class ProtectionsTest {
 
     @ParameterizedTest
     @CsvSource({"enabled,false,false,false", "disabled,true,false,false", "writable,false,true,false",
-            "readonly,false,false,true"})
+        "readonly,false,false,true"})
     void aBindMountLimitsTheMountsBelowItsSource(String value, boolean leftOut, boolean writable, boolean readOnly) {
         for (boolean compose : List.of(false, true)) {
             folder.compose = compose;

@@ -3,6 +3,7 @@ package io.osmia.itests.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
+import io.osmia.itests.docker.DockerHost;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.network.HostCluster;
@@ -10,6 +11,9 @@ import io.osmia.itests.network.Images;
 import io.osmia.wire.swarmkit.Task;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +46,59 @@ class PushedImagesIT {
                     .isEqualTo("second");
             assertThat(hosts.osmia("service ps shop")).doesNotContainIgnoringCase("rejected");
         }
+    }
+
+    @Test
+    void aServiceKeepsThePushedVersionOfATagUntilItIsUpdated() throws Throwable {
+        try (VolumeHosts hosts = new VolumeHosts(dir, 3); PrivateDocker laptop = PrivateDocker.start()) {
+            HostCluster cluster = hosts.start();
+            Path file = Files.writeString(dir.resolve("stack.yml"),
+                    "services: {web: {image: shop, command: sleep 9999, stop_signal: KILL}}");
+            cluster.whileStopped(3, () -> {
+                push(hosts, laptop, "first");
+                hosts.osmia(
+                        "service create --wait --name shop --stop-signal KILL --replicas-max-per-node 1 shop sleep 9999");
+                hosts.osmia("stack deploy -c " + file + " site");
+                push(hosts, laptop, "second");
+            });
+            hosts.osmia("service scale --wait shop=3");
+            assertThat(words(hosts, "shop")).containsExactly("first", "first", "first");
+
+            hosts.osmia("service update --wait --update-parallelism 0 --image shop shop");
+            assertThat(words(hosts, "shop")).containsExactly("second", "second", "second");
+            hosts.osmia("stack deploy --resolve-image never -c " + file + " site");
+            assertThat(words(hosts, "site_web")).containsExactly("first");
+            hosts.osmia("stack deploy -c " + file + " site");
+            assertThat(words(hosts, "site_web")).containsExactly("second");
+
+            hosts.osmia("service rollback --wait shop");
+            assertThat(words(hosts, "shop")).containsExactly("first", "first", "first");
+        }
+    }
+
+    @Test
+    void nodesKeepTheLastTenVersionsAndThoseOfServices() throws Exception {
+        try (VolumeHosts hosts = new VolumeHosts(dir, 1); PrivateDocker laptop = PrivateDocker.start()) {
+            hosts.start();
+            push(hosts, laptop, "used");
+            hosts.osmia("service create --name shop --replicas 0 --stop-signal KILL shop sleep 9999");
+            for (int version = 0; version < 12; version++) {
+                push(hosts, laptop, "unused" + version);
+            }
+
+            assertThat(new DockerHost(hosts.engine(1).socket()).sh("docker images -q 'shop:*-pushed-*'").lines())
+                    .hasSize(11);
+            hosts.osmia("service scale --wait shop=1");
+            assertThat(words(hosts, "shop")).containsExactly("used");
+        }
+    }
+
+    private static List<String> words(VolumeHosts hosts, String service) throws Exception {
+        List<String> words = new ArrayList<>();
+        for (Task task : hosts.cluster().running(service)) {
+            words.add(hosts.osmia("task exec " + task.getId() + " cat /word"));
+        }
+        return words;
     }
 
     private String push(VolumeHosts hosts, PrivateDocker laptop, String word) throws Exception {

@@ -72,7 +72,12 @@ public record ImageReference(String domain, String path, String tag, String dige
 
     /** Whether the image comes from a registry: host processes have no image, and {@code localhost/NAME} was built on the node. */
     public boolean hasRegistry() {
-        return !domain.equals("localhost") && !repository().equals(ExecutorClaims.HOST_IMAGE);
+        return !domain.equals("localhost") && !isHostProcess();
+    }
+
+    /** Whether the reference stands for a program of the node, and so for no image. */
+    public boolean isHostProcess() {
+        return repository().equals(ExecutorClaims.HOST_IMAGE);
     }
 
     /** Registry and path, without tag and digest, e.g. {@code docker.io/osmia/host}. */

@@ -94,6 +94,17 @@ public final class ImageCopy {
      */
     public static List<Outcome> copy(NodeEngines engines, String name, JsonElement image, Archive archive)
             throws IOException {
+        return copy(engines, name, image, archive, false);
+    }
+
+    /** As {@link #copy}, and the nodes keep this version under a tag of its own, to which services are then pinned. */
+    public static List<Outcome> push(NodeEngines engines, String name, JsonElement image, Archive archive)
+            throws IOException {
+        return copy(engines, name, image, archive, true);
+    }
+
+    private static List<Outcome> copy(NodeEngines engines, String name, JsonElement image, Archive archive,
+            boolean keepVersion) throws IOException {
         ImageLoad load = new ImageLoad(name, ImageVersions.of(image), Path.of(System.getProperty("java.io.tmpdir")));
         ImageSurvey survey = ImageSurvey.of(engines, name, load.image());
         NodeEngines lacking = engines.only(survey.lacking()::contains);
@@ -103,7 +114,8 @@ public final class ImageCopy {
         NodeEngines rest = lacking.only(node -> !sent.containsKey(node));
         if (!survey.holders().isEmpty() || isCopied(sent)) {
             Optional<Map<String, ImageOutcome>> spread = spread(engines.only(
-                    node -> !(sent.get(node) instanceof Outcome own) || own.result() == Result.COPIED), load);
+                    node -> !(sent.get(node) instanceof Outcome own) || own.result() == Result.COPIED), load,
+                    keepVersion);
             if (spread.isPresent()) {
                 rest.nodes().forEach(node -> outcomes.add(outcome(node, spread.get().get(node.getId()))));
             } else if (!rest.nodes().isEmpty()) {
@@ -137,9 +149,10 @@ public final class ImageCopy {
     }
 
     /** The outcomes by the ids of the nodes. Empty if the leader cannot do it, so that the caller has to send the image itself. */
-    private static Optional<Map<String, ImageOutcome>> spread(NodeEngines engines, ImageLoad load) {
+    private static Optional<Map<String, ImageOutcome>> spread(NodeEngines engines, ImageLoad load,
+            boolean keepVersion) {
         SpreadImageRequest request = SpreadImageRequest.newBuilder().setName(load.name()).setVersion(load.image())
-                .addAllNodeIds(engines.nodes().stream().map(Node::getId).toList()).build();
+                .addAllNodeIds(engines.nodes().stream().map(Node::getId).toList()).setKeepVersion(keepVersion).build();
         Supplier<Optional<Map<String, ImageOutcome>>> call = () -> {
             try {
                 return Optional.of(ImagesGrpc.newBlockingStub(engines.channel()).spreadImage(request).getOutcomesMap());

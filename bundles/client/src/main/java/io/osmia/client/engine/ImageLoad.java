@@ -4,6 +4,7 @@ import io.osmia.client.engine.ImageCopy.Archive;
 import io.osmia.client.engine.ImageCopy.Outcome;
 import io.osmia.client.engine.ImageCopy.Result;
 import io.osmia.model.FeatureLevel;
+import io.osmia.model.ImageReference;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.BaseImage;
 import io.osmia.wire.osmia.EngineRequest;
@@ -12,10 +13,13 @@ import io.osmia.wire.swarmkit.Node;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * Loads an image into engines. Each gets only the layers that it lacks.
@@ -47,6 +51,23 @@ public record ImageLoad(String name, ImageVersion image, Path folder) {
             }
             return loadMissingLayers(engines, saved, sharedLayers(engines));
         }
+    }
+
+    /** Returns the nodes that have the image under this tag now. It is found by its id, since another push can take its name. */
+    public List<Node> addTag(NodeEngines engines, ImageReference tag) throws IOException {
+        Map<String, List<Node>> byId = engines.ask(EngineCall.request("", "GET", "/images/" + name + "/json")).stream()
+                .filter(reply -> reply.isOk() && ImageVersions.isSame(ImageVersions.of(reply.json()), image))
+                .collect(Collectors.groupingBy(reply -> GoJson.text(reply.json(), "Id"),
+                        Collectors.mapping(EngineReply::node, Collectors.toList())));
+        List<Node> tagged = new ArrayList<>();
+        for (Map.Entry<String, List<Node>> copies : byId.entrySet()) {
+            engines.only(copies.getValue()::contains)
+                    .ask(EngineCall.request("", "POST", "/images/" + copies.getKey() + "/tag")
+                            .addQuery(EngineCall.pair("repo", tag.repository()))
+                            .addQuery(EngineCall.pair("tag", tag.tag())))
+                    .stream().filter(EngineReply::isOk).forEach(reply -> tagged.add(reply.node()));
+        }
+        return tagged;
     }
 
     /** Empty if there is no room for the temporary copy, without which no layer can be left out. */

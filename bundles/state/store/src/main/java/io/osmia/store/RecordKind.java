@@ -7,6 +7,7 @@ import io.osmia.model.PrivateResources;
 import io.osmia.settings.Autoscale;
 import io.osmia.wire.osmia.JobRuns;
 import io.osmia.wire.osmia.PluginValues;
+import io.osmia.wire.osmia.PushedImage;
 import io.osmia.wire.osmia.ScaleHistory;
 import io.osmia.wire.osmia.ServiceRevisions;
 import io.osmia.wire.osmia.SlotAddresses;
@@ -58,6 +59,10 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     /** Its keys are the id of the service, a dot, and the slot. */
     public static final RecordKind<SlotAddresses> SLOT_ADDRESSES =
             new RecordKind<>("osmia.slot-addresses", "addresses that slots keep", SlotAddresses.getDefaultInstance());
+
+    /** Its keys are the local names of the images. */
+    public static final RecordKind<PushedImage> PUSHED_IMAGES = new RecordKind<>("osmia.pushed-images",
+            "images that were copied to the nodes", PushedImage.getDefaultInstance(), true);
 
     private static final String SEALED = "sealed";
 

@@ -3,12 +3,14 @@ package io.osmia.listener.services;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.osmia.client.NodeName;
+import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.ImageCopy.Outcome;
 import io.osmia.client.engine.ImageLoad;
 import io.osmia.client.engine.ImageSurvey;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.model.ImageReference;
+import io.osmia.model.PushedTag;
 import io.osmia.wire.RefusalCode;
 import io.osmia.wire.osmia.PushedImage;
 import io.osmia.wire.osmia.SpreadImageRequest;
@@ -45,7 +47,21 @@ record ImageRelay(NodeEngines engines, PushedImages records, Path folder) {
         if (!survey.lacking().isEmpty()) {
             outcomes.putAll(copy(load, survey.holders(), survey.lacking()));
         }
+        if (request.getKeepVersion()) {
+            keepVersion(load, engines.only(node -> survey.holders().contains(node) || survey.lacking().contains(node)));
+        }
         return outcomes;
+    }
+
+    private void keepVersion(ImageLoad load, NodeEngines reached) throws IOException {
+        // The longest tags leave no room for a version.
+        Optional<ImageReference> tag = ImageReference.parse(PushedTag.of(load.name(), load.image().getContentDigest()));
+        List<Node> holders = tag.isEmpty() ? List.of() : load.addTag(reached, tag.get());
+        if (!holders.isEmpty()) {
+            for (String outdated : records.keep(load.name(), load.image(), holders)) {
+                reached.ask(EngineCall.request("", "DELETE", "/images/" + outdated));
+            }
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.osmia.listener.services;
 
 import io.osmia.model.ImageReference;
+import io.osmia.model.PushedTag;
 import io.osmia.store.By;
 import io.osmia.store.RecordKind;
 import io.osmia.store.Store;
@@ -10,20 +11,22 @@ import io.osmia.wire.osmia.ImageVersion;
 import io.osmia.wire.osmia.PushedImage;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.Resource;
-import io.osmia.wire.swarmkit.Service;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The records of the images that were copied to the nodes, by their names. */
 record PushedImages(Store store, long term) {
 
-    private static final RecordKind<PushedImage> RECORDS = new RecordKind<>("osmia.pushed-images",
-            "images that were copied to the nodes", PushedImage.getDefaultInstance(), true);
+    private static final RecordKind<PushedImage> RECORDS = RecordKind.PUSHED_IMAGES;
+
+    /** The last versions of an image stay even if no service names them: a stack can bring a removed service back. */
+    private static final int LAST_VERSIONS = 10;
 
     /** Records that no service names. An image is pushed before its service exists, and a stack can roll back ten deployments. */
     static final int MOST_UNUSED = 200;
@@ -44,12 +47,50 @@ record PushedImages(Store store, long term) {
     void put(String name, ImageVersion version, Collection<Node> holders) {
         if (isName(name)) {
             store.update(term, tx -> {
-                RECORDS.putIfRoom(tx, ImageReference.localName(name), PushedImage.newBuilder().setVersion(version)
-                        .addAllNodeIds(holders.stream().map(Node::getId).sorted().toList()).build());
-                removeOldest(tx, ImageReference.localName(name));
+                put(tx, ImageReference.localName(name), version, holders);
                 return true;
             });
         }
+    }
+
+    private static void put(Tx tx, String key, ImageVersion version, Collection<Node> holders) {
+        RECORDS.putIfRoom(tx, key, RECORDS.get(tx, key).toBuilder().setVersion(version).clearNodeIds()
+                .addAllNodeIds(holders.stream().map(Node::getId).sorted().toList()).build());
+        removeOldest(tx, key);
+    }
+
+    /**
+     * Records the nodes that have the {@link PushedTag} of this version.
+     *
+     * @return the tags of former versions that nothing needs any more
+     */
+    List<String> keep(String name, ImageVersion version, Collection<Node> holders) {
+        String key = ImageReference.localName(name);
+        String newest = PushedTag.version(version.getContentDigest());
+        return store.update(term, tx -> {
+            put(tx, PushedTag.of(key, newest), version, holders);
+            PushedImage stored = RECORDS.get(tx, key);
+            List<String> versions = new ArrayList<>(stored.getKeptVersionsList());
+            versions.remove(newest);
+            versions.add(newest);
+            Set<String> used = used(tx);
+            List<String> outdated = versions.reversed().stream().skip(LAST_VERSIONS)
+                    .filter(former -> !used.contains(PushedTag.of(key, former))).limit(MOST_REMOVED).toList();
+            versions.removeAll(outdated);
+            RECORDS.putIfRoom(tx, key, stored.toBuilder().clearKeptVersions().addAllKeptVersions(versions).build());
+            List<String> tags = outdated.stream().map(former -> PushedTag.of(key, former)).toList();
+            tags.forEach(tag -> RECORDS.remove(tx, tag));
+            return tags;
+        });
+    }
+
+    /** The local names of the images of all services and their revisions, with and without their versions. */
+    private static Set<String> used(Tx tx) {
+        return Stream.concat(RecordKind.FORMER_SPECS.withPrefix(tx, "").values().stream(),
+                tx.find(Table.SERVICES, By.ALL).stream()
+                        .flatMap(service -> Stream.of(service.getSpec(), service.getPreviousSpec())))
+                .map(spec -> ImageReference.localName(spec.getTask().getContainer().getImage()))
+                .flatMap(image -> Stream.of(image, PushedTag.name(image))).collect(Collectors.toSet());
     }
 
     /** Does nothing if another version was pushed meanwhile. */
@@ -72,16 +113,12 @@ record PushedImages(Store store, long term) {
         if (records.size() <= MOST_UNUSED) {
             return;
         }
-        Set<String> used = new HashSet<>(Set.of(newest));
-        for (Service service : tx.find(Table.SERVICES, By.ALL)) {
-            used.add(ImageReference.localName(service.getSpec().getTask().getContainer().getImage()));
-            used.add(ImageReference.localName(service.getPreviousSpec().getTask().getContainer().getImage()));
-        }
+        Set<String> used = used(tx);
         records.stream()
                 .sorted(Comparator.comparingLong((Resource record) -> record.getMeta().getVersion().getIndex())
                         .reversed())
                 .flatMap(record -> RECORDS.key(record).stream())
-                .filter(key -> !used.contains(key))
+                .filter(key -> !key.equals(newest) && !used.contains(key))
                 .skip(MOST_UNUSED)
                 .limit(MOST_REMOVED)
                 .toList()

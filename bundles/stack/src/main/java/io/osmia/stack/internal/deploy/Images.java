@@ -3,6 +3,7 @@ package io.osmia.stack.internal.deploy;
 import io.grpc.Status;
 import io.osmia.client.OsmiaClient;
 import io.osmia.model.ImageReference;
+import io.osmia.model.PushedTag;
 import io.osmia.settings.VolumeWriters;
 import io.osmia.stack.internal.yaml.Findings;
 import io.osmia.stack.model.DeployOptions;
@@ -62,7 +63,8 @@ public final class Images {
         String written = AutomaticPatches.image(container.getImage(), stored);
         ImageReference image = ImageReference.parse(written).orElseThrow();
         credentials(image, former, options).ifPresent(container::setPullOptions);
-        boolean same = (former.getImage() + "@").startsWith(written + "@");
+        boolean same = (former.getImage() + "@").startsWith(written + "@")
+                || PushedTag.isVersionOf(written, former.getImage());
         if (same) {
             container.setImage(former.getImage());
             service.getTaskBuilder().getPlacementBuilder()
@@ -74,7 +76,7 @@ public final class Images {
         boolean ask = options.resolve() == DeployOptions.Resolve.ALWAYS
                 || (options.resolve() == DeployOptions.Resolve.DEFAULT && !keepsVersion)
                 || (options.resolve() == DeployOptions.Resolve.CHANGED && !same);
-        return ask && image.hasRegistry()
+        return ask && !image.isHostProcess()
                 ? Optional.of(ResolveImageRequest.newBuilder().setImage(written)
                         .setRegistryAuth(container.getPullOptions().getRegistryAuth()).build())
                 : Optional.empty();
@@ -103,6 +105,13 @@ public final class Images {
 
     /** Without an answer a service keeps its digest, so that an outage of the registry replaces no task. */
     private void pin(TaskSpec.Builder task, String written, ResolveImageResponse answer) {
+        if (answer.getDigest().isEmpty() && !task.getContainer().getImage().contains("@")) {
+            // Without a pushed version the name means what the nodes have now, as after a build through the Docker API.
+            task.getContainerBuilder().setImage(answer.getPushedImage().isEmpty() ? written : answer.getPushedImage());
+            if (!answer.getPushedImage().isEmpty()) {
+                return;
+            }
+        }
         if (answer.getMissing()) {
             options.missing().accept(written);
         }

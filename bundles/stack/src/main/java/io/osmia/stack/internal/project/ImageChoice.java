@@ -2,8 +2,8 @@ package io.osmia.stack.internal.project;
 
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.ImageCopy;
-import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ImageReference;
+import io.osmia.model.PushedTag;
 import io.osmia.stack.internal.deploy.AutomaticPatches;
 import io.osmia.stack.internal.deploy.Images;
 import io.osmia.stack.internal.spec.ContainerSpecs;
@@ -77,7 +77,7 @@ final class ImageChoice {
 
     /** Asks nodes and registries. The choices of several services may do that at once. */
     ChosenImage choose() {
-        if (image.repository().equals(ExecutorClaims.HOST_IMAGE)) {
+        if (image.isHostProcess()) {
             return new ChosenImage(written, List.of(), ImageSettings.getDefaultInstance(), null);
         }
         for (BuiltImage built : project.options().built().values()) {
@@ -129,6 +129,10 @@ final class ImageChoice {
 
     private Optional<ChosenImage> newest() {
         ResolveImageResponse answer = registry(written);
+        // An outage of the registry must not replace a digest by an earlier push.
+        if (!answer.getPushedImage().isEmpty() && !imageOf(project.deployed(service)).contains("@")) {
+            return Optional.of(described(answer.getPushedImage()));
+        }
         if (answer.getDigest().isEmpty()) {
             refusal = answer;
             return Optional.empty();
@@ -178,7 +182,8 @@ final class ImageChoice {
     }
 
     private boolean isCopy(String reference) {
-        return BuiltImage.isContentTag(project.namespace().repository(service.key()), reference);
+        return BuiltImage.isContentTag(project.namespace().repository(service.key()), reference)
+                || PushedTag.isVersionOf(written, reference);
     }
 
     private static String imageOf(ServiceSpec spec) {
@@ -233,6 +238,11 @@ final class ImageChoice {
                 return described(reference);
             }
         }
+        for (String tag : GoJson.texts(local.json(), "RepoTags")) {
+            if (PushedTag.isVersionOf(written, tag)) {
+                return described(PushedTag.respelled(written, tag));
+            }
+        }
         if (!project.hasFolder()) {
             return newest().orElseGet(() -> described(written));
         }
@@ -266,7 +276,7 @@ final class ImageChoice {
         List<Platform> platforms = published.platforms();
         if (unchanged) {
             platforms = deployed.getTask().getPlacement().getPlatformsList();
-        } else if (reference.startsWith("localhost/")) {
+        } else if (reference.startsWith("localhost/") || PushedTag.isVersionOf(written, reference)) {
             platforms = platforms(copies);
         }
         return new ChosenImage(reference, platforms,
@@ -278,7 +288,7 @@ final class ImageChoice {
     }
 
     private ResolveImageResponse registry(String reference) {
-        if (policy == Resolve.NEVER || !image.hasRegistry()) {
+        if (policy == Resolve.NEVER) {
             return ResolveImageResponse.getDefaultInstance();
         }
         return project.nodes().registry().apply(ResolveImageRequest.newBuilder().setImage(reference)

@@ -56,7 +56,7 @@ final class ImagePush extends SessionCommand {
         Source source = local.isPresent() ? local.get() : onNode(engines, name);
         List<ImageCopy.Outcome> outcomes;
         try {
-            outcomes = ImageCopy.copy(engines, name, source.inspection(),
+            outcomes = ImageCopy.push(engines, name, source.inspection(),
                     () -> new TransferMeter(session, name).watch(source.archive().open()));
         } catch (IOException e) {
             throw Failure.refused("image " + name + " cannot be read: " + e.getMessage());

@@ -6,12 +6,15 @@ import io.osmia.control.calls.StoreAccess;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ImageReference;
 import io.osmia.model.RegistryAuth;
+import io.osmia.model.PushedTag;
 import io.osmia.store.By;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.LoginRequest;
 import io.osmia.wire.osmia.LoginResponse;
+import io.osmia.wire.osmia.PushedImage;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.Annotations;
@@ -39,6 +42,15 @@ public final class RegistryCalls {
     public ResolveImageResponse resolve(ResolveImageRequest request) {
         ImageReference image = ImageReference.parse(request.getImage()).orElseThrow(
                 () -> Refusal.invalid("'" + request.getImage() + "' is not a valid repository/tag").exception());
+        ResolveImageResponse answer = askRegistry(image, request);
+        PushedImage pushed = RecordKind.PUSHED_IMAGES.get(store.view(), ImageReference.localName(request.getImage()));
+        String version = PushedTag.version(pushed.getVersion().getContentDigest());
+        return answer.getDigest().isEmpty() && pushed.getKeptVersionsList().contains(version)
+                ? answer.toBuilder().setPushedImage(PushedTag.of(request.getImage(), version)).build()
+                : answer;
+    }
+
+    private ResolveImageResponse askRegistry(ImageReference image, ResolveImageRequest request) {
         if (!resolves || !image.hasRegistry() || hasOwnExecutor(image)) {
             return ResolveImageResponse.getDefaultInstance();
         }

@@ -5,7 +5,6 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.osmia.api.executor.ExecutorException;
-import io.osmia.model.ExecutorClaims;
 import io.osmia.model.ImageReference;
 import io.osmia.roles.ManagerLink;
 import io.osmia.wire.osmia.FetchImageRequest;
@@ -69,7 +68,7 @@ public final class ImageFetches implements ManagerLink {
     }
 
     private static boolean canBePushed(ImageReference image) {
-        return image.digest().isEmpty() && !image.repository().equals(ExecutorClaims.HOST_IMAGE);
+        return image.digest().isEmpty() && !image.isHostProcess();
     }
 
     private Status result(Link current, Task task, String image) throws InterruptedException {

@@ -62,7 +62,7 @@ public final class ImageFlags {
         if (task.hasPlacement() && former.filter(old -> !old.digest().isEmpty() && !old.equals(image)).isPresent()) {
             task.getPlacementBuilder().clearPlatforms();
         }
-        if (imageGiven && !noResolve && image.hasRegistry()) {
+        if (imageGiven && !noResolve && !image.isHostProcess()) {
             pin(task, image, session);
         }
         if (imageGiven) {
@@ -87,6 +87,10 @@ public final class ImageFlags {
     private static void pin(TaskSpec.Builder task, ImageReference image, NodeConnection session) {
         String written = task.getContainer().getImage();
         ResolveImageResponse resolved = resolve(task.getContainer(), session);
+        if (!resolved.getPushedImage().isEmpty()) {
+            task.getContainerBuilder().setImage(resolved.getPushedImage());
+            return;
+        }
         if (resolved.getMissing()) {
             session.missingImages().add(written);
         }
