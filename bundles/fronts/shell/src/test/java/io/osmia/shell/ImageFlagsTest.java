@@ -8,6 +8,7 @@ import io.osmia.wire.swarmkit.Platform;
 import io.osmia.wire.swarmkit.TaskSpec;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -97,10 +98,22 @@ class ImageFlagsTest {
     }
 
     @Test
-    void hostProcessesAndLocalImagesHaveNoRegistry() {
+    void hostProcessesHaveNoRegistry() {
         after("service create --name a --image osmia/host --with-registry-auth");
-        after("service create --name b --image localhost/app");
         assertThat(cli.manager.registries.resolved).isEmpty();
+    }
+
+    @Test
+    void anImageThatNoRegistryHasIsPinnedToItsPushedVersion() {
+        for (String name : List.of("app", "localhost/app")) {
+            String pushed = name + ":latest-pushed-0123456789ab";
+            cli.manager.registries.image =
+                    ResolveImageResponse.newBuilder().setProblem("it is missing").setMissing(true)
+                            .setPushedImage(pushed).build();
+            assertThat(
+                    after("service create --name web" + name.length() + " --image " + name).getContainer().getImage())
+                    .isEqualTo(pushed);
+        }
     }
 
     @Test

@@ -30,7 +30,8 @@ public final class MissingImages {
         boolean idle = Schedule.isPeriodic(spec) || (spec.hasReplicated() && spec.getReplicated().getReplicas() == 0);
         return images.contains(image) && !idle && allNodesLack(client, ExecutorNeed.of(spec.getTask()), image)
                 ? Optional
-                        .of("neither the registry nor a node has the image " + image + "; correct its name, or copy it with 'osmia image push'")
+                        .of("neither the registry nor a node has the image " + image
+                                + "; correct its name, or copy it with 'osmia image push'")
                 : Optional.empty();
     }
 

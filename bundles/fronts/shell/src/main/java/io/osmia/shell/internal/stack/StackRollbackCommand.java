@@ -47,11 +47,12 @@ final class StackRollbackCommand extends SessionCommand {
             return;
         }
         steps.rollBack(steps.prepare(() -> history.keepingStack(preparation.get(), target)), target);
-        session.out().println("stack " + name + " is at revision " + target);
+        session.out().println("stack " + name + " is rolling back to revision " + target);
         session.out().flush();
         if (wait.isAsked()) {
             StackWait.await(session, steps.services(), service -> wait.waitFor(session, service).expectRollback(),
                     session.err(), false);
+            session.out().println("stack " + name + " is at revision " + target);
         }
     }
 }

@@ -162,13 +162,13 @@ public final class EnginesService extends EnginesGrpc.EnginesImplBase implements
     @Override
     public Status lost(String nodeId) {
         return NODE_FAILED.on(Status.UNAVAILABLE)
-                .withDescription(name(nodeId) + " disconnected during the request; see 'docker node ls'");
+                .withDescription(name(nodeId) + " disconnected during the request; see 'osmia node ls'");
     }
 
     @Override
     public Status silent(String nodeId) {
         return NODE_FAILED.on(Status.UNAVAILABLE)
-                .withDescription(name(nodeId) + " does not answer; see 'docker node ls', and try again");
+                .withDescription(name(nodeId) + " does not answer; see 'osmia node ls', and try again");
     }
 
     @Deactivate
