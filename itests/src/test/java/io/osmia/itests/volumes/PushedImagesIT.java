@@ -9,6 +9,7 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
 import io.osmia.wire.swarmkit.Task;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,6 +94,45 @@ class PushedImagesIT {
         }
     }
 
+    @Test
+    void aProjectBringsTheImageThatOnlyItsMachineHas() throws Exception {
+        try (VolumeHosts hosts = new VolumeHosts(dir, 1); PrivateDocker laptop = PrivateDocker.start()) {
+            hosts.start();
+            build(laptop, "only");
+            ProjectShell project = project(hosts, "site", "web", "image: shop");
+
+            assertThat(project.sh("DOCKER_HOST=" + laptop.host() + " osmia stack up"))
+                    .contains("image shop:latest copied to n1").doesNotContain("could not be resolved");
+
+            assertThat(words(hosts, "site_web")).containsExactly("only");
+            Task task = hosts.task("site_web");
+            project.sh("DOCKER_HOST=" + laptop.host() + " osmia stack up");
+            assertThat(hosts.task("site_web").getId()).isEqualTo(task.getId());
+        }
+    }
+
+    @Test
+    void aBuildLeavesTheImagesOfAnotherStackWithTheSameRepository() throws Exception {
+        try (VolumeHosts hosts = new VolumeHosts(dir, 1)) {
+            hosts.start();
+            ProjectShell first = project(hosts, "acme-api", "web", "build: ., deploy: {replicas: 0}");
+            String up = "printf 'FROM " + PrivateDocker.IMAGE
+                    + "\\nLABEL version=%s\\n' $VERSION >Dockerfile; osmia stack up -d";
+            first.sh("for VERSION in 1 2 3; do " + up + "; done");
+
+            project(hosts, "acme", "api-web", "build: ., deploy: {replicas: 0}").sh("VERSION=4; " + up);
+
+            assertThat(first.sh("docker images -q localhost/acme-api-web").lines()).hasSize(4);
+        }
+    }
+
+    private ProjectShell project(VolumeHosts hosts, String name, String service, String keys) throws IOException {
+        Path folder = Files.createDirectories(dir.resolve(name));
+        Files.writeString(folder.resolve("compose.yaml"),
+                "services: {%s: {%s, command: sleep 9999, stop_signal: KILL}}".formatted(service, keys));
+        return new ProjectShell(hosts, 1, folder);
+    }
+
     private static List<String> words(VolumeHosts hosts, String service) throws Exception {
         List<String> words = new ArrayList<>();
         for (Task task : hosts.cluster().running(service)) {
@@ -102,8 +142,12 @@ class PushedImagesIT {
     }
 
     private String push(VolumeHosts hosts, PrivateDocker laptop, String word) throws Exception {
+        build(laptop, word);
+        return hosts.osmia("image push --engine " + laptop.socket() + " shop");
+    }
+
+    private void build(PrivateDocker laptop, String word) throws Exception {
         Images images = new Images(laptop, dir);
         images.build("shop", Files.writeString(images.with("shop").resolve("word"), word).getParent(), "sh");
-        return hosts.osmia("image push --engine " + laptop.socket() + " shop");
     }
 }

@@ -8,9 +8,9 @@ import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.stack.internal.deploy.StoredStack;
+import io.osmia.stack.internal.spec.Namespace;
 import io.osmia.stack.model.BuiltImage;
 import io.osmia.wire.engine.GoJson;
-import io.osmia.wire.osmia.StackRevision;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
@@ -88,7 +88,7 @@ public final class ImageSupply implements Runnable {
             return;
         }
         List<EngineReply> lists = project.nodes().found("/images/json");
-        Set<String> needed = needed();
+        Set<String> needed = needed(repositories);
         for (EngineReply list : lists) {
             for (String name : unused(list.json(), repositories, needed)) {
                 engines().only(list.node()::equals).ask(EngineCall.request("", "DELETE", "/images/" + name));
@@ -111,14 +111,19 @@ public final class ImageSupply implements Runnable {
     }
 
     /** The images of this deployment, of all services, and of the rollbacks that are possible. */
-    private Set<String> needed() {
+    private Set<String> needed(List<String> repositories) {
         List<ServiceSpec> specs = new ArrayList<>();
+        Set<Namespace> stacks = new HashSet<>(Set.of(project.namespace()));
         for (Service service : client.services().list()) {
             specs.add(service.getSpec());
             specs.add(service.getPreviousSpec());
+            stacks.add(new Namespace(service.getSpec().getAnnotations().getLabelsOrDefault(Namespace.LABEL, "")));
         }
-        for (StackRevision revision : new StoredStack(client, project.namespace()).revisions()) {
-            revision.getChangesList().forEach(change -> specs.add(change.getFormer()));
+        // The service b-c of the stack a has the same repository as the service c of the stack a-b.
+        stacks.removeIf(stack -> repositories.stream().noneMatch(name -> name.startsWith(stack.repository(""))));
+        for (Namespace stack : stacks) {
+            new StoredStack(client, stack).revisions().stream().flatMap(revision -> revision.getChangesList().stream())
+                    .forEach(change -> specs.add(change.getFormer()));
         }
         Set<String> needed = new HashSet<>();
         specs.forEach(spec -> needed.add(spec.getTask().getContainer().getImage()));

@@ -20,10 +20,12 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -31,6 +33,8 @@ import java.util.UUID;
  * content, so an unchanged build changes no spec, and a later one leaves the image of an earlier revision in place.
  */
 record ImageBuilds(NodeConnection session, PrintStream progress) {
+
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
 
     Map<ImageBuild, BuiltImage> build(List<ImageBuild> builds) {
         Map<ImageBuild, BuiltImage> images = new LinkedHashMap<>();
@@ -82,8 +86,7 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
         String image = built.name();
         List<ImageCopy.Outcome> outcomes;
         try {
-            outcomes = ImageCopy.copy(NodeEngines.of(session.client()), image, built.inspection(),
-                    () -> new TransferMeter(session, image).watch(save(image)));
+            outcomes = ImageCopy.copy(NodeEngines.of(session.client()), image, built.inspection(), archive(image));
         } catch (IOException e) {
             throw failure(build, "image " + image + " cannot be read: " + e.getMessage());
         } catch (StatusRuntimeException e) {
@@ -92,19 +95,54 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
                             "only an operator may copy images to the nodes; push the image to a registry, name it as 'image', and give --no-build");
         }
         for (ImageCopy.Outcome outcome : outcomes) {
-            String lack = "image " + image + " is not on " + outcome.node() + ": " + outcome.reason();
-            switch (outcome.result()) {
-                case COPIED ->
-                    session.out().println(VisibleText.line("image " + image + " copied to " + outcome.node()));
-                case SKIPPED -> Warning.print(session, lack);
-                case FAILED -> throw failure(build, lack + "; correct that, and deploy again");
-                case PRESENT -> {}
+            if (outcome.result() == ImageCopy.Result.FAILED) {
+                throw failure(build, lack(image, outcome) + "; correct that, and deploy again");
             }
+            report(image, outcome);
         }
         if (outcomes.stream().allMatch(outcome -> outcome.result() == ImageCopy.Result.SKIPPED)) {
             throw failure(build,
                     "no node can take the image; see 'osmia executor ls', or give the service the 'platform' of the nodes");
         }
+    }
+
+    /** Empty if the user's engine lacks the image, or does not answer. */
+    Optional<JsonElement> find(String image) {
+        try {
+            return Optional.of(firstOf(
+                    new UserEngine(session.surroundings().environment()).run(LOOKUP_TIMEOUT, "image", "inspect",
+                            image)));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** As {@code osmia image push}. A node that does not get the image may still be able to pull it. */
+    void push(String image, JsonElement inspection) {
+        try {
+            for (ImageCopy.Outcome outcome : ImageCopy.push(NodeEngines.of(session.client()), image, inspection,
+                    archive(image))) {
+                report(image, outcome);
+            }
+        } catch (IOException e) {
+            throw Failure.refused("image " + image + " cannot be read: " + e.getMessage() + "; nothing was changed");
+        }
+    }
+
+    private void report(String image, ImageCopy.Outcome outcome) {
+        switch (outcome.result()) {
+            case COPIED -> session.out().println(VisibleText.line("image " + image + " copied to " + outcome.node()));
+            case SKIPPED, FAILED -> Warning.print(session, lack(image, outcome));
+            case PRESENT -> {}
+        }
+    }
+
+    private static String lack(String image, ImageCopy.Outcome outcome) {
+        return "image " + image + " is not on " + outcome.node() + ": " + outcome.reason();
+    }
+
+    private ImageCopy.Archive archive(String image) {
+        return () -> new TransferMeter(session, image).watch(save(image));
     }
 
     private InputStream save(String image) throws IOException {
@@ -114,7 +152,11 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
     }
 
     private JsonElement inspect(String image) throws IOException {
-        return JsonParser.parseString(run("image", "inspect", image)).getAsJsonArray().get(0);
+        return firstOf(run("image", "inspect", image));
+    }
+
+    private static JsonElement firstOf(String inspections) {
+        return JsonParser.parseString(inspections).getAsJsonArray().get(0);
     }
 
     private String run(String... words) throws IOException {

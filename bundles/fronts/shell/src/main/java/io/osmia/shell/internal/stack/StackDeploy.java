@@ -102,7 +102,9 @@ final class StackDeploy extends SessionCommand {
         ImageBuilds builds = new ImageBuilds(session, progress());
         Map<ImageBuild, BuiltImage> images =
                 imageOptions.builds(session) ? builds.build(stack.buildsExcept(running.keySet())) : Map.of();
-        if (!images.isEmpty()) {
+        boolean pushed = files.isCompose() && !planned && !session.isInNode()
+                && new UserImages(steps(), builds).push(stack, imageOptions.options(session, prune, Map.of()));
+        if (pushed || !images.isEmpty()) {
             session.readAhead(stack.reads(session.client())); // the first answers are as old as the builds were long
         }
         Supplier<StackChanges> preparation = () -> {

@@ -149,12 +149,17 @@ final class NarrowTable {
             widths[widest.get()]--;
         }
         for (List<String> row : rows) {
-            IntStream.range(0, widths.length).forEach(i -> row.set(i, cut(row.get(i), widths[i])));
+            IntStream.range(0, widths.length).forEach(i -> row.set(i, cut(row.get(i), widths[i], header.get(i))));
         }
     }
 
-    private static String cut(String cell, int width) {
-        return cell.length() <= width ? cell : cell.substring(0, width - 1) + CUT;
+    /** An image keeps its end, which has the version. */
+    private static String cut(String cell, int width, String title) {
+        if (cell.length() <= width) {
+            return cell;
+        }
+        return title.equals("Image") ? CUT + cell.substring(cell.length() - width + 1)
+                : cell.substring(0, width - 1) + CUT;
     }
 
     private void print(PrintStream out) {

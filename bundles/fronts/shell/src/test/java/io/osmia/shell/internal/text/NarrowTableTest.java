@@ -58,6 +58,12 @@ class NarrowTableTest {
     }
 
     @Test
+    void anImageKeepsItsVersion() {
+        assertThat(shown(new TextTable("Name", "Image").row("web", "localhost/shop-web:0123456789ab"), 24))
+                .endsWith("web   \u2026-web:0123456789ab\n");
+    }
+
+    @Test
     void columnsThatCanBeMissedAreLeftOutBeforeAnythingIsCut() {
         assertThat(shown(tasks(""), 60)).startsWith("ID            Service  Last State              Node\n");
         assertThat(shown(tasks(""), 50)).contains("RUNNING 30 seconds a\u2026  one\n");
