@@ -45,8 +45,13 @@ final class SharedLayers {
     }
 
     private static BaseImage base(NodeEngines engine, String name, List<String> wanted) {
-        if (!(get(engine, "/images/json") instanceof JsonArray images) || images.isEmpty()
-                || !(get(engine, "/info") instanceof JsonObject info)) {
+        if (!(get(engine, "/images/json") instanceof JsonArray images) || images.isEmpty()) {
+            return BaseImage.getDefaultInstance();
+        }
+        // Podman has no containerd, and takes half a second for its info.
+        JsonElement info =
+                NodeEngines.kind(engine.nodes().getFirst()).equals("podman") ? new JsonObject() : get(engine, "/info");
+        if (!info.isJsonObject()) {
             return BaseImage.getDefaultInstance();
         }
         if (!EngineInfo.hasContainerdStore(info)) {
