@@ -31,8 +31,8 @@ final class AddressPool {
         this.latest = first - 1;
     }
 
-    PoolUsage.Use use() {
-        return new PoolUsage.Use(used, last - first + 1);
+    PoolUsage.Use use(int reserved) {
+        return new PoolUsage.Use(used + Math.clamp(reserved, 0, free()), last - first + 1);
     }
 
     long free() {

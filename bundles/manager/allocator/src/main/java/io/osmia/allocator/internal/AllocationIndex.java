@@ -114,9 +114,11 @@ final class AllocationIndex {
         return was;
     }
 
-    PoolUsage.Pools usage() {
+    /** The addresses that stay for nodes count as used, since no task gets them. */
+    PoolUsage.Pools usage(int nodesOfCluster) {
         PoolUsage.Pools usage = new PoolUsage.Pools(new TreeMap<>(), new TreeMap<>());
-        pools.forEach((network, pool) -> usage.subnets().put(network, pool.use()));
+        pools.forEach((network, pool) -> usage.subnets().put(network,
+                pool.use(Math.min(nodesOfCluster, nodes.mostNodes(network)) - pool.nodes())));
         ports.forEach((protocol, pool) -> usage.ports().put(protocol.name(), pool.use()));
         return usage;
     }

@@ -57,8 +57,8 @@ public final class Allocator implements Reconciler {
     /** The view from which the index is being updated. */
     private @Nullable View current;
 
-    PoolUsage.Pools usage() {
-        return index.usage();
+    PoolUsage.Pools usage(View view) {
+        return index.usage(view.count(Table.NODES));
     }
 
     private boolean needsEndpoint(Service service) {

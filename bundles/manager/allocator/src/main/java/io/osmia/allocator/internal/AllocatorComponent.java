@@ -17,17 +17,19 @@ import org.osgi.service.component.annotations.Reference;
 public final class AllocatorComponent implements PoolUsage {
 
     private final Allocator allocator = new Allocator();
+    private final Store store;
     private final StoreLoop loop;
 
     @Activate
     public AllocatorComponent(@Reference Leadership leadership, @Reference Store store, @Reference Clock clock) {
+        this.store = store;
         loop = new StoreLoop("allocator", store, clock, new Reconciliation(store, leadership.term(), allocator))
                 .start();
     }
 
     @Override
     public CompletableFuture<Pools> measure() {
-        return CompletableFuture.supplyAsync(allocator::usage, loop::post);
+        return CompletableFuture.supplyAsync(() -> allocator.usage(store.view()), loop::post);
     }
 
     @Deactivate
