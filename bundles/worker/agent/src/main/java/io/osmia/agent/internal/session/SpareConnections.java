@@ -68,6 +68,8 @@ public final class SpareConnections implements AutoCloseable {
     /** The connections that were opened since the last session. If they are silent, still newer ones would not do better. */
     private final Set<ManagedChannel> recent = new HashSet<>();
 
+    /** Whether a session has been accepted since the last timeout. */
+    private boolean isFirstTimeout;
     private boolean closed;
 
     public SpareConnections(Channels channels) {
@@ -121,6 +123,7 @@ public final class SpareConnections implements AutoCloseable {
     /** A manager has accepted a session. */
     public synchronized void registered() {
         recent.clear();
+        isFirstTimeout = true;
     }
 
     private synchronized Optional<Spare> take(Predicate<Spare> wanted) {
@@ -152,11 +155,18 @@ public final class SpareConnections implements AutoCloseable {
     /**
      * After a timeout: closes the next connection if it is silent while its manager answers on a new one. A firewall that restarts forgets
      * all connections, and an attempt on a second dead one would use up this node's grace. Waits for up to 4.5 s.
+     *
+     * <p>Without a spare, the next one is that which has just timed out. It is replaced only once, since a busy manager is silent too.
      */
     void closeNextIfDead() throws InterruptedException {
         Optional<Spare> next;
         synchronized (this) {
             next = in(State.UNTRIED).stream().filter(Spare::isConnected).findFirst();
+            if (next.isEmpty() && isFirstTimeout) {
+                next = in(State.PROBED).stream()
+                        .filter(spare -> spare.isConnected() && recent.contains(spare.channel())).findFirst();
+            }
+            isFirstTimeout = false;
         }
         if (next.isPresent() && isDead(next.get())) {
             synchronized (this) {

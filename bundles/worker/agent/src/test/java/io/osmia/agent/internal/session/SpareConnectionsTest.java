@@ -12,6 +12,8 @@ import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.osmia.roles.Remotes.Remote;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,11 +80,7 @@ class SpareConnectionsTest {
     @Test
     void aConnectionWithoutAnAnswerIsReplacedOnceForEachSession() throws IOException {
         Remote silent = new Remote("silent", UUID.randomUUID().toString());
-        Server server = InProcessServerBuilder.forName(silent.address()).directExecutor()
-                .addService(new HealthGrpc.HealthImplBase() {
-                    @Override
-                    public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> never) {}
-                }).build().start();
+        Server server = silentServer(silent);
         try {
             spares.renew(List.of(silent));
             awaitConnected(1);
@@ -102,6 +100,42 @@ class SpareConnectionsTest {
         } finally {
             server.shutdownNow();
         }
+    }
+
+    @Test
+    void aNewConnectionThatFallsSilentIsReplacedAtTheFirstTimeoutOnly() throws Exception {
+        try (ServerSocket port = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
+            Remote silent = new Remote("silent", "127.0.0.1:" + port.getLocalPort());
+            Server server = silentServer(silent);
+            try {
+                spares.registered();
+                SpareConnections.Spare first = spares.to(silent);
+
+                SpareConnections.Spare second = afterTimeout(first);
+
+                assertThat(second).isNotEqualTo(first);
+                assertThat(afterTimeout(second)).isEqualTo(second);
+            } finally {
+                server.shutdownNow();
+            }
+        }
+    }
+
+    private SpareConnections.Spare afterTimeout(SpareConnections.Spare spare) throws InterruptedException {
+        spare.channel().getState(true);
+        awaitConnected(1);
+        spares.giveBack(spare);
+        spares.doubtAllButOne();
+        spares.closeNextIfDead();
+        return spares.to(spare.remote());
+    }
+
+    private static Server silentServer(Remote manager) throws IOException {
+        return InProcessServerBuilder.forName(manager.address()).directExecutor()
+                .addService(new HealthGrpc.HealthImplBase() {
+                    @Override
+                    public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> never) {}
+                }).build().start();
     }
 
     @Test
