@@ -7,6 +7,7 @@ import io.osmia.model.ImageReference;
 import io.osmia.stack.internal.compose.CommandWords;
 import io.osmia.stack.internal.compose.ComposeFiles;
 import io.osmia.stack.internal.compose.ProjectFiles;
+import io.osmia.stack.internal.deploy.Images;
 import io.osmia.stack.internal.deploy.Payloads;
 import io.osmia.stack.internal.deploy.StackDiff;
 import io.osmia.stack.internal.deploy.StoredStack;
@@ -202,6 +203,8 @@ public final class Stack {
         if (input.compose()) {
             reads.addAll(List.of(stored::tasks, () -> ClusterFacts.placesOf(leader, namespace),
                     () -> ProjectRecord.read(leader, namespace)));
+        } else {
+            reads.addAll(Images.reads(leader, services()));
         }
         return reads;
     }

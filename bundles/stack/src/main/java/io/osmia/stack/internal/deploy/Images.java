@@ -38,6 +38,16 @@ public final class Images {
         this.findings = findings;
     }
 
+    /** The questions for pushed versions that {@link #complete} may ask, and for which the leader asks no registry. */
+    public static List<Runnable> reads(OsmiaClient client, List<ServiceSpec> services) {
+        return services.stream().map(service -> service.getTask().getContainer().getImage()).distinct()
+                .filter(name -> ImageReference.parse(name)
+                        .filter(image -> !image.hasRegistry() && !image.isHostProcess()).isPresent())
+                .limit(PARALLEL_REQUESTS)
+                .<Runnable>map(name -> () -> resolve(client, ResolveImageRequest.newBuilder().setImage(name).build()))
+                .toList();
+    }
+
     /** @param stored the present spec for the name of a service; an empty one for a new service */
     void complete(List<ServiceSpec.Builder> services, Function<String, ServiceSpec> stored) {
         Map<ResolveImageRequest, List<TaskSpec.Builder>> wanted = new LinkedHashMap<>();

@@ -288,7 +288,7 @@ final class ImageChoice {
     }
 
     private ResolveImageResponse registry(String reference) {
-        if (policy == Resolve.NEVER) {
+        if (policy == Resolve.NEVER || (!image.hasRegistry() && policy != Resolve.ALWAYS)) {
             return ResolveImageResponse.getDefaultInstance();
         }
         return project.nodes().registry().apply(ResolveImageRequest.newBuilder().setImage(reference)
