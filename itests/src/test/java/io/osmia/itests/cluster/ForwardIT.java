@@ -139,7 +139,9 @@ class ForwardIT {
         }
     }
 
+    /** Test nodes have only the first compiler, with which TLS takes minutes for this gigabyte. */
     @Test
+    @Timeout(600)
     void pausedDownloadsBreakNoConnection() throws Exception {
         List<Socket> paused = connect('d', 64);
         for (Socket client : paused) {

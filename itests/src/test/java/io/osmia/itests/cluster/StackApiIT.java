@@ -224,7 +224,7 @@ class StackApiIT {
     @Test
     @LongTest
     void statusAndHistoryShowAnUnattendedDeploymentAndItsRollback() {
-        admin.stacks().deploy(request("night", IDLE).putVariables("VERSION", "1").build());
+        admin.stacks().deploy(request("night", IDLE.replace("web:1", "web:0")).putVariables("VERSION", "").build());
         Deployment second = admin.stacks().deploy(request("night", IDLE).putVariables("OBSERVE", "1h").setAtomic(true)
                 .setUnattended(true).setSource("job \033[2J").build()).getDeployment();
         admin.deployments().await(second, Deployment::hasReady);

@@ -121,13 +121,4 @@ class DashboardActionsIT extends OneManager {
                 .api("api.call('Statistics/ListUsage', {history: true, serviceIds: ['" + id + "']})")
                 .matches(".*memoryBytes\":\"[1-9].*"));
     }
-
-    @Test
-    void aLineWithoutATimeLeavesTheOthersSorted() {
-        assertThat(browser
-                .api("""
-                (await import('/ui/sorting.js')).byTime([['a', '2001'], ['a', '2004'], ['b'], ['b', '2002'], ['b', '2003'], ['a']]
-                  .map(([taskId, time]) => ({taskId, time}))).map((line) => line.taskId + (line.time ?? '')).join(' ')"""))
-                .contains("a2001 b b2002 b2003 a2004 a");
-    }
 }

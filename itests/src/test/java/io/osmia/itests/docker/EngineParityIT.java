@@ -144,7 +144,8 @@ class EngineParityIT {
     @Test
     void anImageIsCopiedOnceInEachDirectionAndKeepsItsName() throws Exception {
         assertThat(push(podman.socket(), IMAGE)).isEqualTo("n1: present\nn2: present\n");
-        assertThat(docker.get("/images/" + IMAGE + "/json")).contains("\"RepoTags\":[\"" + IMAGE + "\"]");
+        assertThat(docker.get("/images/" + IMAGE + "/json"))
+                .containsPattern("\"RepoTags\":\\[\"%s\",\"%<s-pushed-\\w{12}\"]".formatted(IMAGE));
 
         new DockerHost(docker.socket()).sh("tar cC /etc passwd | docker import - shop:1");
         assertThat(push(docker.socket(), "shop:1")).isEqualTo("n1: present\nn2: copied\n");

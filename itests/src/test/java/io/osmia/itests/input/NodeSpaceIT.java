@@ -129,7 +129,11 @@ class NodeSpaceIT {
 
             switch (fault) {
                 case "space" -> disk.fill();
-                case "inodes" -> disk.useUpInodes();
+                case "inodes" -> {
+                    disk.useUpInodes();
+                    // A replacement that is assigned before this could start with the inodes of the removed task.
+                    eventually(() -> assertThat(manager.cli("status").out()).contains(problem));
+                }
                 default -> disk.fail();
             }
             processes.get("exits").destroyForcibly();

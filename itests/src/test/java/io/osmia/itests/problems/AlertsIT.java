@@ -37,6 +37,8 @@ class AlertsIT extends AlertScenario {
             breakANode(cluster.joinWorker("w1"));
             breakServices();
             awaitAll("+");
+            assertThat(receivers.heard().get("mail")).as("the effect of job-failed")
+                    .doesNotContain("+update-blocked web");
             awaitRecords();
             assertThat(receivers.webhook.received("hook").getLast().get("cluster").getAsString()).isEqualTo("prod");
 
@@ -97,10 +99,11 @@ class AlertsIT extends AlertScenario {
             operator.awaits("service ls", service.split(" ", 2)[0] + " .* 1/1");
         }
         provoke("job-failed migrate", "service update migrate --command false");
-        provoke("update-blocked web", "service update web --image osmia/host:2");
+        operator.runs("service update web --image osmia/host:2");
         provoke("rolled-back back", "service update back --command false");
-        provoke("update-paused paused", "service update paused --command false");
+        provoke("tasks-failing paused", "service update paused --command false");
         provoke("update-unpromoted canary", "service update canary --image osmia/host:2");
         operator.awaits("problem ls", "The update is paused: paused.1 has failed: .*exit");
+        operator.awaits("problem ls", "update-blocked +web");
     }
 }

@@ -68,7 +68,8 @@ class GitRolloutIT {
         osmia.runs("secret create token " + git.file("token"));
         osmia.runs("plugin set git seconds=2 polls=60 megabytes=1");
         String first = commit("one");
-        osmia.runs("git add shop " + git.source("shop") + " --file stack.yml");
+        // An atomic deployment would return to "one", since "two" is still observed when "bad" fails.
+        osmia.runs("git add shop " + git.source("shop") + " --file stack.yml --no-atomic");
         finish(first, "one", "deployed");
 
         rollOut("two", "deployed");

@@ -75,8 +75,9 @@ class GitUpgradeIT {
 
     @Test
     void aStoppedNodeOfRelease110KeepsItsLiteralValuesItsRollbackAndItsUnfinishedCommit() throws Exception {
-        Node node = cluster.add("m1").inJvm(false).of(Release.named("1.1.0").launcher()).start();
-        osmia = new Operator(node);
+        Release release = Release.named("1.1.0");
+        Node node = cluster.add("m1").inJvm(false).of(release.launcher()).start();
+        osmia = Operator.of(release, node);
         osmia.runs("secret create token " + git.file("token"));
         osmia.runs("plugin set git seconds=1 polls=60");
         addIdle("idle", "PW=\"x\" # note\nOTHER=it's $5 or $more");
@@ -88,7 +89,7 @@ class GitUpgradeIT {
         osmia.runs(add("starting"));
 
         node.terminate();
-        node.inJvm(true).start();
+        osmia = new Operator(node.inJvm(true).start());
 
         osmia.awaits("git ls", git.commit("idle", "README", "text") + " +deployed");
         assertThat(container("idle").getUser()).isEqualTo("good");

@@ -177,7 +177,9 @@ class ImageUpdatesIT {
     void aDatabaseThatNeverGetsHealthyOrCrashesLateIsRolledBack() throws Exception {
         String first = push("1");
         up(app, "osmia.auto-update: deploy", "  db: {<<: *server, volumes: ['data:/data']}\nvolumes: {data: {}}");
-        osmia.runs("service update shop_db --update-deadline 3s --stop-grace-period 1s --wait");
+        // Without this failure action, a database keeps the image that it has started with.
+        osmia.runs(
+                "service update shop_db --update-deadline 3s --update-failure-action rollback --stop-grace-period 1s --wait");
         osmia.runs("task exec shop_db.1 touch /data/row");
         push("sick");
         deployAtOnce();
@@ -253,7 +255,8 @@ class ImageUpdatesIT {
         osmia.runs("cluster update --label-add osmia.auto-update=off");
         osmia.runs("stack deploy -c " + plain + " plain");
         Task web = osmia.manager().running().getFirst();
-        assertThat(up(app + ":1.2.3", UNOBSERVED, WITH_MIGRATION)).contains("shop_web keeps " + app + ":1.2.10");
+        assertThat(up(app + ":1.2.3", UNOBSERVED, WITH_MIGRATION))
+                .contains("shop_web keeps the image tag " + app + ":1.2.10");
         assertThat(osmia.manager().running()).map(Task::getId).containsExactly(web.getId());
         osmia.runs("stack rm --wait shop");
         up(app + ":1.2.3", UNOBSERVED, WITH_MIGRATION);

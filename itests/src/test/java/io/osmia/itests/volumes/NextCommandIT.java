@@ -114,6 +114,7 @@ class NextCommandIT {
 
         Map<String, Set<String>> tasks = projects.tasks();
         projects.useThisRelease();
+        osmia = new Operator(osmia.manager());
         hosts.cluster().upgrade(1);
         hosts.task("loader_loader");
         assertThat(projects.tasks()).isEqualTo(tasks);
@@ -139,7 +140,7 @@ class NextCommandIT {
         projects = new Projects(hosts, dir, release);
         open.addFirst(hosts);
         hosts.cluster().of(release.launcher());
-        osmia = new Operator(hosts.start().manager());
+        osmia = Operator.of(release, hosts.start().manager());
         new Images(hosts.engine(1), dir).buildThoseOfTheManual();
         hosts.useRepository(dir);
     }
