@@ -104,20 +104,22 @@ class SpareConnectionsTest {
 
     @Test
     void aNewConnectionThatFallsSilentIsReplacedAtTheFirstTimeoutOnly() throws Exception {
-        try (ServerSocket port = new ServerSocket(0, 10, InetAddress.getByName("127.0.0.1"))) {
-            Remote silent = new Remote("silent", "127.0.0.1:" + port.getLocalPort());
-            Server server = silentServer(silent);
-            try {
-                spares.registered();
-                SpareConnections.Spare first = spares.to(silent);
+        Remote silent;
+        // A refused connection shows that the manager's machine can be reached.
+        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            silent = new Remote("silent", "127.0.0.1:" + closed.getLocalPort());
+        }
+        Server server = silentServer(silent);
+        try {
+            spares.registered();
+            SpareConnections.Spare first = spares.to(silent);
 
-                SpareConnections.Spare second = afterTimeout(first);
+            SpareConnections.Spare second = afterTimeout(first);
 
-                assertThat(second).isNotEqualTo(first);
-                assertThat(afterTimeout(second)).isEqualTo(second);
-            } finally {
-                server.shutdownNow();
-            }
+            assertThat(second).isNotEqualTo(first);
+            assertThat(afterTimeout(second)).isEqualTo(second);
+        } finally {
+            server.shutdownNow();
         }
     }
 
