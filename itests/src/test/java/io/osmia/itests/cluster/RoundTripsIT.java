@@ -82,8 +82,9 @@ class RoundTripsIT {
         assertThat(within(most, line)).contains(output);
     }
 
+    /** An update has one round trip for the check that no service would start on other data. */
     @ParameterizedTest
-    @CsvSource({"shop, 6, 5, 3", "--compose blog, 6, 4, 2"})
+    @CsvSource({"shop, 6, 6, 3", "--compose blog, 6, 5, 2"})
     void theObjectsOfAStackShareTheirRoundTrips(String stack, int created, int updated, int unchanged)
             throws IOException {
         Path file = Files.writeString(dir.resolve("stack.yml"), STACK.formatted(1));

@@ -8,6 +8,7 @@ import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,10 +20,9 @@ class DashboardHttpsIT {
     @Test
     void httpsIsEnabledOnADashboardWithTls(@TempDir(factory = OnDisk.class) Path dir) throws IOException {
         try (Cluster cluster = Cluster.in(dir); Browser browser = new Browser(dir.resolve("browser"))) {
-            Node node = cluster.found("m1", "--listen-dashboard", "127.0.0.1:" + Ports.free(), "--dashboard-names",
-                    "localhost");
-            // Without an active node, the route sets up no gateway in the network of this machine.
-            Links.run(node, "node", "update", "m1", "--availability", "drain");
+            // As root, the node would set up a gateway for the route in the network of this machine.
+            Node node = cluster.add("m1", "--listen-dashboard", "127.0.0.1:" + Ports.free(), "--dashboard-names",
+                    "localhost").by(List.of("unshare", "--map-user=1000", "--map-group=1000")).start();
             Links.run(node, "service", "create", "--name", "web", "--replicas", "0", "--route", "shop.localhost:80",
                     "localhost/web");
             String link = Links.of(node);

@@ -58,12 +58,6 @@ class NarrowTableTest {
     }
 
     @Test
-    void anImageKeepsItsVersion() {
-        assertThat(shown(new TextTable("Name", "Image").row("web", "localhost/shop-web:0123456789ab"), 24))
-                .endsWith("web   \u2026-web:0123456789ab\n");
-    }
-
-    @Test
     void columnsThatCanBeMissedAreLeftOutBeforeAnythingIsCut() {
         assertThat(shown(tasks(""), 60)).startsWith("ID            Service  Last State              Node\n");
         assertThat(shown(tasks(""), 50)).contains("RUNNING 30 seconds a\u2026  one\n");
@@ -75,7 +69,7 @@ class NarrowTableTest {
         assertThat(shown(new TextTable("Service", "Slot", "Image").row("web", "1", image), 50))
                 .endsWith("\nweb      1\n");
         assertThat(shown(new TextTable("Name", "Image").row("web", image), 40))
-                .contains("\nweb   registry.example.com");
+                .endsWith("\nweb   \u2026.example.com/shop/frontend:1.27.3\n");
     }
 
     @Test
