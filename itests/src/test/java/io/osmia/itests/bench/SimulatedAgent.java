@@ -5,6 +5,7 @@ import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.osmia.agent.internal.session.AttemptWatch;
 import io.osmia.agent.internal.session.CallTimeout;
 import io.osmia.agent.internal.session.SpareConnections;
 import io.osmia.agent.internal.session.SpareConnections.Spare;
@@ -184,7 +185,10 @@ final class SimulatedAgent implements AutoCloseable {
         void open(String formerId) {
             SessionRequest request =
                     SessionRequest.newBuilder().setSessionId(formerId).setDescription(description).build();
+            AttemptWatch watch = new AttemptWatch(connection);
+            streams.addListener(_ -> watch.close(), Runnable::run);
             streams.run(() -> dispatcher.session(request, answers(message -> {
+                watch.close();
                 heard(message);
                 if (id.isEmpty()) {
                     accepted();

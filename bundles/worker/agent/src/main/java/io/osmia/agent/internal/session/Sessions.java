@@ -197,10 +197,14 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
     private void with(Spare connection) throws SessionEndedException, InterruptedException {
         Remote remote = connection.remote();
         ManagedChannel channel = connection.channel();
+        AttemptWatch watch = new AttemptWatch(connection);
         Session session = new Session(
                 channel, sessionId, timeout, worker, reporter, describer, message -> heard(message, remote),
-                () -> registered(remote, channel));
-        try {
+                () -> {
+                    watch.close();
+                    registered(remote, channel);
+                });
+        try (watch) {
             current = new Running(session, remote);
             if (!closed && managers.serves(remote)) {
                 session.run(connection.isConnected() && failures > 1 ? LONG_INITIATION : timeout.ofOtherCalls());
@@ -246,13 +250,12 @@ final class Sessions implements ExecutorRegistry.Listener, AutoCloseable {
         return remote.nodeId().isEmpty() ? "the manager" : "manager " + remote.nodeId();
     }
 
-    private void failed(Remote remote, SessionEndedException e) throws InterruptedException {
+    private void failed(Remote remote, SessionEndedException e) {
         failures++;
         if (failures % REUSES == 0) {
             spares.clear();
         } else if (e.timedOut()) {
             spares.doubtAllButOne();
-            spares.closeNextIfDead();
         }
         @Nullable String distrust = e.distrust();
         if (distrust != null && !everRegistered && remote.nodeId().isEmpty()) {

@@ -1,18 +1,18 @@
 package io.osmia.agent.internal.session;
 
+import io.grpc.CallOptions;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthGrpc;
+import io.grpc.stub.ClientCalls;
 import io.osmia.roles.Channels;
 import io.osmia.roles.Credentials;
 import io.osmia.roles.Remotes.Remote;
 import io.osmia.roles.loops.RunningTime;
-import io.osmia.text.HostPort;
-import io.osmia.transport.liveness.PortProbe;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -38,9 +36,10 @@ public final class SpareConnections implements AutoCloseable {
     private static final int COUNT = 2;
 
     private static final Duration PROBE = Duration.ofSeconds(20);
-    private static final Duration QUICK_ANSWER = Duration.ofMillis(750);
-    /** TCP repeats the first packet of a connection only after 1 s. */
-    private static final Duration NEW_CONNECTION = Duration.ofMillis(1500);
+
+    /** No manager has this method, so the refusal comes from its event loop, without the leader and before the calls that wait. */
+    private static final MethodDescriptor<HealthCheckRequest, HealthCheckResponse> PING =
+            HealthGrpc.getCheckMethod().toBuilder().setFullMethodName("osmia.Connection/Ping").build();
 
     public record Spare(Remote remote, ManagedChannel channel) {
         public boolean isConnected() {
@@ -50,6 +49,14 @@ public final class SpareConnections implements AutoCloseable {
         boolean isBroken() {
             ConnectivityState state = channel.getState(false);
             return state != ConnectivityState.READY && state != ConnectivityState.CONNECTING;
+        }
+
+        /** Each status but DEADLINE_EXCEEDED means that the connection has answered or ended. */
+        void ping(Consumer<Status> ended) {
+            ClientCalls.asyncUnaryCall(
+                    channel.newCall(PING, CallOptions.DEFAULT.withDeadlineAfter(RunningTime.stretch(PROBE))),
+                    HealthCheckRequest.getDefaultInstance(),
+                    new ResponseObserver<HealthCheckRequest, HealthCheckResponse>(_ -> {}, ended));
         }
     }
 
@@ -68,8 +75,6 @@ public final class SpareConnections implements AutoCloseable {
     /** The connections that were opened since the last session. If they are silent, still newer ones would not do better. */
     private final Set<ManagedChannel> recent = new HashSet<>();
 
-    /** Whether a session has been accepted since the last timeout. */
-    private boolean isFirstTimeout;
     private boolean closed;
 
     public SpareConnections(Channels channels) {
@@ -123,7 +128,6 @@ public final class SpareConnections implements AutoCloseable {
     /** A manager has accepted a session. */
     public synchronized void registered() {
         recent.clear();
-        isFirstTimeout = true;
     }
 
     private synchronized Optional<Spare> take(Predicate<Spare> wanted) {
@@ -152,50 +156,9 @@ public final class SpareConnections implements AutoCloseable {
         in(State.UNTRIED).stream().skip(1).forEach(this::probe);
     }
 
-    /**
-     * After a timeout: closes the next connection if it is silent while its manager answers on a new one. A firewall that restarts forgets
-     * all connections, and an attempt on a second dead one would use up this node's grace. Waits for up to 4.5 s.
-     *
-     * <p>Without a spare, the next one is that which has just timed out. It is replaced only once, since a busy manager is silent too.
-     */
-    void closeNextIfDead() throws InterruptedException {
-        Optional<Spare> next;
-        synchronized (this) {
-            next = in(State.UNTRIED).stream().filter(Spare::isConnected).findFirst();
-            if (next.isEmpty() && isFirstTimeout) {
-                next = in(State.PROBED).stream()
-                        .filter(spare -> spare.isConnected() && recent.contains(spare.channel())).findFirst();
-            }
-            isFirstTimeout = false;
-        }
-        if (next.isPresent() && isDead(next.get())) {
-            synchronized (this) {
-                closeIf(next.get()::equals);
-            }
-        }
-    }
-
-    private static boolean isDead(Spare spare) throws InterruptedException {
-        CountDownLatch answer = new CountDownLatch(1);
-        checkHealth(spare, _ -> answer.countDown());
-        if (answer.await(QUICK_ANSWER.toMillis(), TimeUnit.MILLISECONDS)) {
-            return false;
-        }
-        HostPort manager = HostPort.parse(spare.remote().address());
-        return PortProbe.isAnswered(new InetSocketAddress(manager.host(), manager.port()), NEW_CONNECTION)
-                && !answer.await(QUICK_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
     private void probe(Spare spare) {
         idle.put(spare, State.PROBED);
-        checkHealth(spare, end -> probed(spare, end));
-    }
-
-    /** Each manager answers this call without the leader. An error is an answer, too. */
-    private static void checkHealth(Spare spare, Consumer<Status> ended) {
-        HealthGrpc.newStub(spare.channel()).withDeadlineAfter(RunningTime.stretch(PROBE)).check(
-                HealthCheckRequest.getDefaultInstance(),
-                new ResponseObserver<HealthCheckRequest, HealthCheckResponse>(_ -> {}, ended));
+        spare.ping(end -> probed(spare, end));
     }
 
     private synchronized void probed(Spare spare, Status end) {

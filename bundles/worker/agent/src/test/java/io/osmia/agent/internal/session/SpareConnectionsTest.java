@@ -4,16 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
-import io.grpc.health.v1.HealthCheckRequest;
-import io.grpc.health.v1.HealthCheckResponse;
-import io.grpc.health.v1.HealthGrpc;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
-import io.grpc.stub.StreamObserver;
 import io.osmia.roles.Remotes.Remote;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -102,42 +96,9 @@ class SpareConnectionsTest {
         }
     }
 
-    @Test
-    void aNewConnectionThatFallsSilentIsReplacedAtTheFirstTimeoutOnly() throws Exception {
-        Remote silent;
-        // A refused connection shows that the manager's machine can be reached.
-        try (ServerSocket closed = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-            silent = new Remote("silent", "127.0.0.1:" + closed.getLocalPort());
-        }
-        Server server = silentServer(silent);
-        try {
-            spares.registered();
-            SpareConnections.Spare first = spares.to(silent);
-
-            SpareConnections.Spare second = afterTimeout(first);
-
-            assertThat(second).isNotEqualTo(first);
-            assertThat(afterTimeout(second)).isEqualTo(second);
-        } finally {
-            server.shutdownNow();
-        }
-    }
-
-    private SpareConnections.Spare afterTimeout(SpareConnections.Spare spare) throws InterruptedException {
-        spare.channel().getState(true);
-        awaitConnected(1);
-        spares.giveBack(spare);
-        spares.doubtAllButOne();
-        spares.closeNextIfDead();
-        return spares.to(spare.remote());
-    }
-
+    /** Answers no call. */
     private static Server silentServer(Remote manager) throws IOException {
-        return InProcessServerBuilder.forName(manager.address()).directExecutor()
-                .addService(new HealthGrpc.HealthImplBase() {
-                    @Override
-                    public void check(HealthCheckRequest request, StreamObserver<HealthCheckResponse> never) {}
-                }).build().start();
+        return InProcessServerBuilder.forName(manager.address()).executor(_ -> {}).build().start();
     }
 
     @Test
