@@ -118,7 +118,7 @@ final class AllocationIndex {
     PoolUsage.Pools usage(int nodesOfCluster) {
         PoolUsage.Pools usage = new PoolUsage.Pools(new TreeMap<>(), new TreeMap<>());
         pools.forEach((network, pool) -> usage.subnets().put(network,
-                pool.use(Math.min(nodesOfCluster, nodes.mostNodes(network)) - pool.nodes())));
+                pool.use(keptForNodes(pool, nodes.mostNodes(network), nodesOfCluster))));
         ports.forEach((protocol, pool) -> usage.ports().put(protocol.name(), pool.use()));
         return usage;
     }
@@ -290,8 +290,12 @@ final class AllocationIndex {
     boolean leavesEnoughForNodes(Task task, String networkId, int nodesOfCluster) {
         AddressPool pool = Objects.requireNonNull(pools.get(networkId), networkId);
         boolean bringsNode = !nodes.networks(task.getNodeId()).contains(networkId);
-        int needed = Math.min(nodesOfCluster, nodes.mostNodes(networkId) + (bringsNode ? 1 : 0)) - pool.nodes();
-        return pool.has(task(task.getId())) || pool.free() > needed;
+        int mostNodes = nodes.mostNodes(networkId) + (bringsNode ? 1 : 0);
+        return pool.has(task(task.getId())) || pool.free() > keptForNodes(pool, mostNodes, nodesOfCluster);
+    }
+
+    private static int keptForNodes(AddressPool pool, int mostNodes, int nodesOfCluster) {
+        return Math.min(nodesOfCluster, mostNodes) - pool.nodes();
     }
 
     /** As {@link #address}, for a role of a service. */
