@@ -107,9 +107,7 @@ class ImageFlagsTest {
     void anImageThatNoRegistryHasIsPinnedToItsPushedVersion() {
         for (String name : List.of("app", "localhost/app")) {
             String pushed = name + ":latest-pushed-0123456789ab";
-            cli.manager.registries.image =
-                    ResolveImageResponse.newBuilder().setProblem("it is missing").setMissing(true)
-                            .setPushedImage(pushed).build();
+            cli.manager.registries.image = ResolveImageResponse.newBuilder().setPushedImage(pushed).build();
             assertThat(
                     after("service create --name web" + name.length() + " --image " + name).getContainer().getImage())
                     .isEqualTo(pushed);

@@ -64,9 +64,6 @@ final class RegistryOutages implements ClientInterceptor {
     }
 
     private void note(String image, ResolveImageResponse answer) {
-        if (!answer.getPushedImage().isEmpty()) {
-            return;
-        }
         if (answer.getMissing()) {
             missing.add(image);
         }

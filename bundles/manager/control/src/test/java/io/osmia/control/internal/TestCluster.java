@@ -46,7 +46,7 @@ public final class TestCluster implements AutoCloseable {
 
     public static final String ID = "cluster00000000000000000a";
     public static final String SELF = "node000000000000000000000";
-    static final long TERM = 7;
+    public static final long TERM = 7;
 
     /** The current time; tests may change it. */
     public Instant now = Instant.parse("2026-03-01T12:00:00Z");

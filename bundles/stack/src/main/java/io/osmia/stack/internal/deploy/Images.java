@@ -115,12 +115,11 @@ public final class Images {
 
     /** Without an answer a service keeps its digest, so that an outage of the registry replaces no task. */
     private void pin(TaskSpec.Builder task, String written, ResolveImageResponse answer) {
-        if (answer.getDigest().isEmpty() && !task.getContainer().getImage().contains("@")) {
+        if (!answer.getPushedImage().isEmpty()) {
+            task.getContainerBuilder().setImage(answer.getPushedImage());
+        } else if (!task.getContainer().getImage().contains("@")) {
             // Without a pushed version the name means what the nodes have now, as after a build through the Docker API.
-            task.getContainerBuilder().setImage(answer.getPushedImage().isEmpty() ? written : answer.getPushedImage());
-            if (!answer.getPushedImage().isEmpty()) {
-                return;
-            }
+            task.getContainerBuilder().setImage(written);
         }
         if (answer.getMissing()) {
             options.missing().accept(written);

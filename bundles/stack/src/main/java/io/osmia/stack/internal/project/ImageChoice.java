@@ -129,8 +129,7 @@ final class ImageChoice {
 
     private Optional<ChosenImage> newest() {
         ResolveImageResponse answer = registry(written);
-        // An outage of the registry must not replace a digest by an earlier push.
-        if (!answer.getPushedImage().isEmpty() && !imageOf(project.deployed(service)).contains("@")) {
+        if (!answer.getPushedImage().isEmpty()) {
             return Optional.of(described(answer.getPushedImage()));
         }
         if (answer.getDigest().isEmpty()) {

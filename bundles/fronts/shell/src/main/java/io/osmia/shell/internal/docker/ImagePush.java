@@ -45,9 +45,10 @@ final class ImagePush extends SessionCommand {
 
     @Override
     protected void run() throws IOException {
-        ImageReference reference = ImageReference.parse(image).filter(parsed -> parsed.digest().isEmpty())
-                .orElseThrow(() -> Failure.usage("'" + image + "' is not the name of an image; write it like shop:2"));
-        String name = reference.tag().isEmpty() ? image + ":latest" : image;
+        if (ImageReference.parse(image).filter(parsed -> parsed.digest().isEmpty()).isEmpty()) {
+            throw Failure.usage("'" + image + "' is not the name of an image; write it like shop:2");
+        }
+        String name = ImageReference.withTag(image);
         NodeEngines engines = NodeEngines.of(session.client());
         if (engines.nodes().isEmpty()) {
             throw Failure.refused("no node of this cluster has Docker or Podman; see 'osmia executor ls'");

@@ -43,11 +43,24 @@ public final class RegistryCalls {
         ImageReference image = ImageReference.parse(request.getImage()).orElseThrow(
                 () -> Refusal.invalid("'" + request.getImage() + "' is not a valid repository/tag").exception());
         ResolveImageResponse answer = askRegistry(image, request);
-        PushedImage pushed = RecordKind.PUSHED_IMAGES.get(store.view(), ImageReference.localName(request.getImage()));
+        if (!answer.getDigest().isEmpty() || request.getDigestOnly() || request.getCreatedOnly()
+                || request.getNewerTagsOnly()) {
+            return answer;
+        }
+        String name = ImageReference.localName(request.getImage());
+        PushedImage pushed = RecordKind.PUSHED_IMAGES.get(store.view(), name);
         String version = PushedTag.version(pushed.getVersion().getContentDigest());
-        return answer.getDigest().isEmpty() && pushed.getKeptVersionsList().contains(version)
-                ? answer.toBuilder().setPushedImage(PushedTag.of(request.getImage(), version)).build()
+        // An outage of the registry must not replace a digest by an earlier push.
+        return pushed.getKeptVersionsList().contains(version) && (answer.getProblem().isEmpty() || !runsByDigest(name))
+                ? ResolveImageResponse.newBuilder().setPushedImage(PushedTag.of(request.getImage(), version)).build()
                 : answer;
+    }
+
+    private boolean runsByDigest(String localName) {
+        return store.view().find(Table.SERVICES, By.ALL).stream()
+                .map(service -> service.getSpec().getTask().getContainer().getImage())
+                .anyMatch(image -> image.contains("@")
+                        && ImageReference.localName(image.substring(0, image.indexOf('@'))).equals(localName));
     }
 
     private ResolveImageResponse askRegistry(ImageReference image, ResolveImageRequest request) {

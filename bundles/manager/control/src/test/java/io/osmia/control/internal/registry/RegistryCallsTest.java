@@ -9,14 +9,19 @@ import io.osmia.engines.PrivateRegistry;
 import io.osmia.model.ExecutorClaims;
 import io.osmia.model.RegistryAuth;
 import io.osmia.store.By;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.transport.Caller;
 import io.osmia.wire.ClientRole;
+import io.osmia.wire.osmia.ImageVersion;
 import io.osmia.wire.osmia.LoginRequest;
+import io.osmia.wire.osmia.PushedImage;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
 import io.osmia.wire.swarmkit.GetSecretRequest;
 import io.osmia.wire.swarmkit.Node;
+import io.osmia.wire.swarmkit.Service;
+import io.osmia.wire.swarmkit.ServiceSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -109,6 +114,28 @@ class RegistryCallsTest {
                 new ExecutorClaims("wasm", true, Set.of(registry.address() + "/app"), Set.of(), false).labels());
         cluster.put(Table.NODES, node.build());
         assertThat(calls.resolve(request(""))).isEqualTo(nothing);
+    }
+
+    @Test
+    void aPushedVersionReplacesNoDigestWhileTheRegistryFails() {
+        String name = registry.address() + "/app:latest";
+        String version = "0123456789ab";
+        cluster.store.update(TestCluster.TERM, tx -> {
+            RecordKind.PUSHED_IMAGES.put(tx, name, PushedImage.newBuilder().addKeptVersions(version)
+                    .setVersion(ImageVersion.newBuilder().setContentDigest(version)).build());
+            return true;
+        });
+        assertThat(calls.resolve(request("")))
+                .isEqualTo(ResolveImageResponse.newBuilder().setPushedImage(name + "-pushed-" + version).build());
+        assertThat(calls.resolve(request("").toBuilder().setDigestOnly(true).build()).getProblem()).isNotEmpty();
+
+        ServiceSpec.Builder spec = TestCluster.spec("app");
+        spec.getTaskBuilder().getContainerBuilder().setImage(name + "@" + digest);
+        cluster.put(Table.SERVICES, Service.newBuilder().setId("s1").setSpec(spec).build());
+
+        ResolveImageResponse answer = calls.resolve(request(""));
+        assertThat(answer.getPushedImage()).isEmpty();
+        assertThat(answer.getProblem()).contains("without credentials");
     }
 
     @Test

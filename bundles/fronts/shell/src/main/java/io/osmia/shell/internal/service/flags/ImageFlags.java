@@ -89,7 +89,6 @@ public final class ImageFlags {
         ResolveImageResponse resolved = resolve(task.getContainer(), session);
         if (!resolved.getPushedImage().isEmpty()) {
             task.getContainerBuilder().setImage(resolved.getPushedImage());
-            return;
         }
         if (resolved.getMissing()) {
             session.missingImages().add(written);
