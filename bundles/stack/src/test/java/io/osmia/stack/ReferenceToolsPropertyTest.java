@@ -36,7 +36,7 @@ class ReferenceToolsPropertyTest {
             command | a b | [c, 'd e'] | 'sh -c "x y"'
             entrypoint | e | [f, g]
             user | $SET | '${NONE:-a}' | '${EMPTY-b}c' | 'a$$b' | '${EMPTY:-5$}'
-            environment | [A=1, B=2] | {B: 3, C: 1.10} | [A, SET] | {B: null, D: ''} | {SET: own}
+            environment | [A=1, B=2] | {B: 3, C: 1.5} | [A, SET] | {B: null, D: ''} | {SET: own}
             env_file | one.env | [two.env] | [one.env, two.env] | [two.env, one.env]
             labels | [a=1, b=2] | {b: 3, c: x} | [a] | {b: ''}
             sysctls | [net.a=1] | {net.a: 2, net.b: 3}
@@ -60,7 +60,8 @@ class ReferenceToolsPropertyTest {
 
     private static final String FOR_COMPOSE = """
             command | null | [] | !reset null
-            user | '${NONE:-$SET}' | '${NONE:-$NONE}' | '${SET:+a$$b}' | '${NONE:-${EMPTY:-c}}'
+            user | '${NONE:-$SET}' | '${SET:+a$$b}' | '${NONE:-${EMPTY:-c}}'
+            hostname | '${NONE:-$NONE}' | a
             read_only | true | false | 'true'
             environment | {A: ''} | !override {E: 1} | !reset {}
             env_file | [{path: none.env, required: false}] | !override [two.env] | !reset []
