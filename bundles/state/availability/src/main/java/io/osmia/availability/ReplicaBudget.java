@@ -73,8 +73,9 @@ final class ReplicaBudget {
         List<Long> missing = new ArrayList<>();
         for (Map.Entry<Long, List<Task>> slot : slots.entrySet()) {
             List<Task> tasks = slot.getValue();
-            if (tasks.stream()
-                    .anyMatch(task -> !ids.contains(task.getId()) && availability(task) == Availability.AVAILABLE)) {
+            // A paused task does not serve now, but would again, so its stop counts too.
+            if (tasks.stream().anyMatch(task -> !ids.contains(task.getId())
+                    && availability(task) == Availability.AVAILABLE && !DataScheduling.isPaused(view, task))) {
                 remaining++;
             } else if (tasks.stream()
                     .anyMatch(task -> ids.contains(task.getId()) && availability(task) != Availability.UNAVAILABLE)) {
@@ -92,8 +93,7 @@ final class ReplicaBudget {
     }
 
     private Availability availability(Task task) {
-        return DataScheduling.isPaused(view, task) ? Availability.UNAVAILABLE
-                : TaskConditions.of(view, task).availability();
+        return TaskConditions.of(view, task).availability();
     }
 
     /** Surplus slots count until they are removed: they may be the ones that are ready. */

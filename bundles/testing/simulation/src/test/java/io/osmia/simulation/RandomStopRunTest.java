@@ -13,10 +13,10 @@ class RandomStopRunTest {
 
     /**
      * In this order: a waiting update that changed its message without end; a task and its successor that were both restarted; an update
-     * that stopped a task which a drain was moving.
+     * that stopped a task which a drain was moving; a drain that took a task while a backup had paused it.
      */
     @ParameterizedTest
-    @ValueSource(longs = {16_694, 18_666, 20_601_338})
+    @ValueSource(longs = {16_694, 18_666, 20_601_338, 1_922_585_579})
     void whatOnceFailedDoesNotFailAgain(long seed) {
         new RandomStopRun(seed).check();
     }
