@@ -42,7 +42,7 @@ record Ranker(Round round, Strategies.Ready strategy, CallTracker tracker, Funct
     List<Placed> rank(Group group, Pipeline pipeline, List<String> vetoes) {
         boolean knownToBeFull = round.refusals.has(round.tentative, pipeline)
                 || (round.mayDisplace(group) && round.preemption.isIndexed(group.sample(), pipeline));
-        List<Placed> placed = knownToBeFull ? List.of() : inFreeRoom(group, pipeline);
+        List<Placed> placed = knownToBeFull ? List.of() : inFreeRoom(group, pipeline, vetoes);
         return round.mayDisplace(group) ? withRest(placed, group, rest -> byDisplacing(rest, pipeline, vetoes))
                 : placed;
     }
@@ -50,7 +50,7 @@ record Ranker(Round round, Strategies.Ready strategy, CallTracker tracker, Funct
     /** As {@link #rank}, for a single task that also gets its cluster volumes. */
     List<Placed> rankWithVolumes(Group single, Pipeline pipeline, VolumeFilter volumes, List<String> vetoes) {
         Ranker attaching = assigning((task, node) -> volumes.attached(assigned.apply(task, node), node));
-        List<Placed> placed = relaxations(single, pipeline).stream()
+        List<Placed> placed = relaxations(single, pipeline, vetoes).stream()
                 .filter(relaxed -> relaxed.passesAny(round.tentative.nodes()))
                 .findFirst()
                 .map(relaxed -> attaching.onBestOf(round.tentative.nodes(), single, relaxed))
@@ -63,21 +63,29 @@ record Ranker(Round round, Strategies.Ready strategy, CallTracker tracker, Funct
         return new Ranker(round, strategy, tracker, candidates, other);
     }
 
-    private List<Placed> inFreeRoom(Group group, Pipeline pipeline) {
+    private List<Placed> inFreeRoom(Group group, Pipeline pipeline, List<String> vetoes) {
         List<Placed> placed = List.of();
-        for (Pipeline relaxed : relaxations(group, pipeline)) {
+        for (Pipeline relaxed : relaxations(group, pipeline, vetoes)) {
             placed = withRest(placed, group, rest -> fromShortlist(rest, relaxed));
         }
         return placed;
     }
 
     /** The filters to try in turn: each gives up one more soft constraint. A task of a network goes to a node that is cut off only after all that. */
-    private List<Pipeline> relaxations(Group group, Pipeline pipeline) {
+    private List<Pipeline> relaxations(Group group, Pipeline pipeline, List<String> vetoes) {
         List<String> constraints = group.sample().getSpec().getPlacement().getConstraintsList();
         List<Pipeline> relaxed =
                 pipeline.relaxed(round.plugins().current().compile(constraints, tracker), candidates, tracker);
-        return PredefinedNetworks.overlays(group.sample()).isEmpty() ? relaxed
-                : Stream.concat(relaxed.stream().map(Pipeline::connected), relaxed.stream()).toList();
+        if (PredefinedNetworks.overlays(group.sample()).isEmpty()) {
+            return relaxed;
+        }
+        Stream<Pipeline> connected = relaxed.stream().map(Pipeline::connected);
+        if (round.preemption.connectingNode(pipeline.connected()).orElse(null) instanceof String name
+                && pipeline.passesAny(round.tentative.nodes())) {
+            vetoes.add("no node that is cut off is used while node " + name + " may still connect");
+            return connected.toList();
+        }
+        return Stream.concat(connected, relaxed.stream()).toList();
     }
 
     /** Gives the tasks the room of others (rule 4.7). */
@@ -92,7 +100,7 @@ record Ranker(Round round, Strategies.Ready strategy, CallTracker tracker, Funct
                 .orElseGet(() -> round.preemption.rooms(sample, pipeline));
         Ranker taking = assigning((task, node) -> assigned.apply(task, rooms.take(task, node)));
         List<Placed> placed =
-                rooms.place(group.tasks(), rest -> taking.inFreeRoom(group.only(rest), Pipeline.only(rooms)));
+                rooms.place(group.tasks(), rest -> taking.inFreeRoom(group.only(rest), Pipeline.only(rooms), vetoes));
         if (placed.size() < group.tasks().size()) {
             vetoes.addAll(rooms.vetoes(sample));
         }

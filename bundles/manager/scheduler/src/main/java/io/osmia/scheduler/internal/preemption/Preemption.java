@@ -108,13 +108,13 @@ public final class Preemption {
 
     /** Why no task gives way yet under a new leader. */
     public Optional<String> delay(Pipeline pipeline) {
-        for (NodeState node : connecting()) {
-            if (pipeline.passesOnceReady(node)) {
-                return Optional.of("no task can be preempted while node " + node.facts().hostname()
-                        + ", which has room, may still connect");
-            }
-        }
-        return Optional.empty();
+        return connectingNode(pipeline)
+                .map(name -> "no task can be preempted while node " + name + ", which has room, may still connect");
+    }
+
+    /** The host name of a node that would pass, but has not connected to this leader yet. */
+    public Optional<String> connectingNode(Pipeline pipeline) {
+        return connecting().stream().filter(pipeline::passesOnceReady).findFirst().map(node -> node.facts().hostname());
     }
 
     private List<NodeState> connecting() {
