@@ -3,6 +3,7 @@ package io.osmia.simulation;
 import io.osmia.availability.StopGate;
 import io.osmia.model.Displacement;
 import io.osmia.model.HostPorts;
+import io.osmia.model.NodeCondition;
 import io.osmia.model.Rejections;
 import io.osmia.model.StopCause;
 import io.osmia.model.Succession;
@@ -160,7 +161,7 @@ final class PriorityRules {
     }
 
     private static boolean suits(SimulatedCluster cluster, Node node, Task task, List<Task> others) {
-        return Rules.isWell(node) && Outcome.suits(cluster, node, task, on(node.getId(), others));
+        return Rules.isWell(node) && !NodeCondition.hasUnusableDisk(node) && Outcome.suits(cluster, node, task, on(node.getId(), others));
     }
 
     private static List<Task> on(String nodeId, List<Task> tasks) {

@@ -6,6 +6,16 @@ import org.junit.jupiter.api.Test;
 /** Each seed of the year that has ever failed, apart from 1 and 2, which {@link RandomYearRunTest} plays. */
 class FailedYearsTest {
 
+    /**
+     * In this order: a commit behind an open deployment while a machine is off; a preemption beside a node with a read-only disk; a job that
+     * a new leader sent to a node that was cut off.
+     */
+    @Tag("long")
+    @Test
+    void theLatestFailuresDoNotReturn() {
+        Seeds.check(new long[] {1_922_585_543L, 1_922_585_565L, 1_922_585_585L}, RandomYearRun::new);
+    }
+
     /** The calendar has changed since these failed, so they play other events now. */
     @Tag("long")
     @Test
