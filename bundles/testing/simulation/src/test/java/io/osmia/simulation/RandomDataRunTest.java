@@ -23,4 +23,9 @@ class RandomDataRunTest {
     void theFilesOfADisposableWriterDoNotEndTheWaitOfAReader() {
         new RandomDataRun(325).check();
     }
+
+    @Test
+    void aSlotThatHasNeverRunCanBeReleasedAfterAScaleToZero() {
+        new RandomDataRun(1_922_585_546).check();
+    }
 }

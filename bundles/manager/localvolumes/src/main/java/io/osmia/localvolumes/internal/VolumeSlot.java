@@ -150,7 +150,8 @@ public record VolumeSlot(String serviceId, long number) implements Comparable<Vo
 
     /** As {@link #read}, for a command. */
     SlotVolumes require(View view) {
-        if (stored(view).getVolumesCount() == 0 && tasks(view, _ -> true).isEmpty()) {
+        if (tasks(view, _ -> true).isEmpty()
+                && DataSlots.ofService(view, serviceId).stream().noneMatch(slot -> slot.getSlot() == number)) {
             throw Refusal.notFound("slot", name(view)).exception();
         }
         refuseIf(view, !use(view).isRecorded(), spec(view).hasReplicated()
