@@ -161,7 +161,8 @@ final class PriorityRules {
     }
 
     private static boolean suits(SimulatedCluster cluster, Node node, Task task, List<Task> others) {
-        return Rules.isWell(node) && !NodeCondition.hasUnusableDisk(node) && Outcome.suits(cluster, node, task, on(node.getId(), others));
+        return Rules.isWell(node) && !NodeCondition.hasUnusableDisk(node)
+                && Outcome.suits(cluster, node, task, on(node.getId(), others));
     }
 
     private static List<Task> on(String nodeId, List<Task> tasks) {

@@ -112,7 +112,7 @@ final class YearCalendar {
         // A verdict rests for a service that goes away during its deployment (rule 3.18.10). It also does for a commit that waits
         // behind that deployment, since the former version has then not shown that it runs without the service.
         cluster.after(FAILOVER, () -> {
-            if (!machine.running() && machine.disk.has("uploads") 
+            if (!machine.running() && machine.disk.has("uploads")
                     && (versions.awaitsVerdict() || !releases.isHeadFetched())) {
                 outages.allow(Cause.MACHINE, "gallery", time.minus(FAILOVER));
             }

@@ -42,9 +42,9 @@ final class TaskStatuses {
         return tasks.stream().flatMap(task -> refusal(task, error, volumeWait).stream()).toList();
     }
 
-    /** Adds the first reason why tasks of a lower priority did not give way. */
+    /** Adds the first reason why the task got neither the room of others nor a node that is cut off. */
     static String withVeto(String explanation, List<String> vetoes) {
-        return vetoes.isEmpty() ? explanation : explanation + "; " + vetoes.getFirst();
+        return vetoes.isEmpty() ? explanation : explanation + (explanation.isEmpty() ? "" : "; ") + vetoes.getFirst();
     }
 
     /** The decision to shut down a pending task that is no longer wanted. */
