@@ -80,8 +80,8 @@ record Ranker(Round round, Strategies.Ready strategy, CallTracker tracker, Funct
             return relaxed;
         }
         Stream<Pipeline> connected = relaxed.stream().map(Pipeline::connected);
-        if (round.preemption.connectingNode(pipeline.connected()).orElse(null) instanceof String name
-                && pipeline.passesAny(round.tentative.nodes())) {
+        if (round.connecting.passing(pipeline.connected()).orElse(null) instanceof String name
+                && pipeline.passesAny(round.tentative.nodes().stream().filter(NodeState::isCutOff).toList())) {
             vetoes.add("no node that is cut off is used while node " + name + " may still connect");
             return connected.toList();
         }

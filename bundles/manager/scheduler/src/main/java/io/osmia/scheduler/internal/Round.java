@@ -5,6 +5,7 @@ import io.osmia.scheduler.FormerNodes;
 import io.osmia.scheduler.internal.cluster.FailureMemory;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
+import io.osmia.scheduler.internal.filter.ConnectingNodes;
 import io.osmia.scheduler.internal.filter.RefusalCache;
 import io.osmia.scheduler.internal.filter.VolumeUse;
 import io.osmia.scheduler.internal.preemption.Preemption;
@@ -31,6 +32,7 @@ final class Round {
     /** Receives the placed tasks, so that the caller can take them back. */
     final TentativePlacement tentative;
     final DataRound localData;
+    final ConnectingNodes connecting;
     final Preemption preemption;
     final RefusalCache refusals = new RefusalCache();
     /** The use of cluster volumes, including the tasks placed in this round. */
@@ -44,7 +46,8 @@ final class Round {
         this.now = now;
         this.localData = new DataRound(view);
         this.volumes = VolumeUse.of(view);
-        this.preemption = new Preemption(view, tentative, setup.priorities());
+        this.connecting = new ConnectingNodes(tentative);
+        this.preemption = new Preemption(view, tentative, connecting, setup.priorities());
     }
 
     PluginCalls plugins() {

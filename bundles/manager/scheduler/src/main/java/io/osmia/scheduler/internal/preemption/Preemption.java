@@ -8,6 +8,7 @@ import io.osmia.scheduler.internal.cluster.Facts;
 import io.osmia.scheduler.internal.cluster.NodeState;
 import io.osmia.scheduler.internal.cluster.TakenPort;
 import io.osmia.scheduler.internal.cluster.TentativePlacement;
+import io.osmia.scheduler.internal.filter.ConnectingNodes;
 import io.osmia.scheduler.internal.filter.Filter;
 import io.osmia.scheduler.internal.filter.Pipeline;
 import io.osmia.scheduler.internal.plugin.GuardedVictimOrder;
@@ -15,9 +16,6 @@ import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.swarmkit.Annotations;
-import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.NodeSpec;
-import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
 import java.util.ArrayList;
@@ -46,19 +44,19 @@ public final class Preemption {
 
     private final View view;
     private final TentativePlacement tentative;
+    private final ConnectingNodes connecting;
     private final Priorities priorities;
     /** By the id of the task that gets the room. */
     private final Map<String, Room> taken = new LinkedHashMap<>();
     /** A search reads the tasks of all nodes, and many groups may have the same demand. */
     private final Map<Demand, RoomIndex> indices = new HashMap<>();
     private final Map<NodeState, List<Task>> stored = new HashMap<>();
-    /** The active nodes that have not connected to this leader yet; null until they are needed. */
-    private @Nullable List<NodeState> connecting;
     private VictimRules rules;
 
-    public Preemption(View view, TentativePlacement tentative, Priorities priorities) {
+    public Preemption(View view, TentativePlacement tentative, ConnectingNodes connecting, Priorities priorities) {
         this.view = view;
         this.tentative = tentative;
+        this.connecting = connecting;
         this.priorities = priorities;
         this.rules = new VictimRules(view, priorities);
     }
@@ -108,30 +106,13 @@ public final class Preemption {
 
     /** Why no task gives way yet under a new leader. */
     public Optional<String> delay(Pipeline pipeline) {
-        return connectingNode(pipeline)
+        return connecting.passing(pipeline)
                 .map(name -> "no task can be preempted while node " + name + ", which has room, may still connect");
-    }
-
-    /** The host name of a node that would pass, but has not connected to this leader yet. */
-    public Optional<String> connectingNode(Pipeline pipeline) {
-        return connecting().stream().filter(pipeline::passesOnceReady).findFirst().map(node -> node.facts().hostname());
-    }
-
-    private List<NodeState> connecting() {
-        if (connecting == null) {
-            connecting = tentative.nodes().stream().filter(node -> !node.ready() && isConnecting(node.node())).toList();
-        }
-        return connecting;
-    }
-
-    private static boolean isConnecting(Node node) {
-        return node.getStatus().getState() == NodeStatus.State.UNKNOWN && node.hasDescription()
-                && node.getSpec().getAvailability() == NodeSpec.Availability.ACTIVE;
     }
 
     /** Whether {@link #rooms} is cheap, because an earlier group had the same demand. It includes the nodes with free room. */
     public boolean isIndexed(Task task, Pipeline pipeline) {
-        return !indices.isEmpty() && connecting().isEmpty() && pipeline.dependsOnNodesAlone()
+        return !indices.isEmpty() && connecting.isEmpty() && pipeline.dependsOnNodesAlone()
                 && indices.containsKey(new Demand(rules.priority(task), pipeline.ofRoom().filters()));
     }
 
