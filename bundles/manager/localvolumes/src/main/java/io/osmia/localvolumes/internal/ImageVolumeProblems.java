@@ -76,7 +76,8 @@ record ImageVolumeProblems(View view) {
         return found.service(view).filter(service -> found.hasFiles() && !found.volume().isCode()
                 && ServiceSettings.VOLUMES.isSet(service.getSpec())
                 && !NamedVolumes.anyWritten(service.getSpec().getTask(), true))
-                .map(service -> unnamed(service, "volume " + found.volume().name(),
+                .map(service -> unnamed(service,
+                        found.volume().path().map(path -> path + " in ").orElse("") + "volume " + found.volume().name(),
                         "a task on another node starts without them"));
     }
 
