@@ -156,8 +156,13 @@ class TransfersIT {
         long before = received(leader);
         Future<Distribution.Result> push = begin(1, push(1, "first"));
         interrupt(leader, before, () -> cut(leader, SHORT, 1));
-        assertThat(push.get().out()).as(push.get().err()).contains("n2: copied", "n3: copied");
-        assertSameImage("first", 1, 3);
+        assertThat(push.get().code()).as(push.get().err()).isZero();
+        assertThat(push.get().out()).contains("n" + (5 - leader) + ": copied")
+                .containsPattern("n" + leader + ": (copied|skipped)");
+        // The next leader skips a node that is still away. That node gets the image when a task needs it.
+        cluster.osmia("service", "create", "--name", "late", "--constraint", "node.hostname==n" + leader, "first",
+                "sleep", "9999");
+        assertThat(cluster.hostOf(hosts.task("late"))).isEqualTo(leader);
     }
 
     @Test
