@@ -136,12 +136,15 @@ final class RandomDeploymentRun extends SeededRun {
     }
 
     private static void checkVerdict(Deployment deployment, Map<String, String> images) {
-        List<String> own = images.values().stream().filter(image -> image.endsWith("-" + deployment.getId())).toList();
+        List<String> own = images.keySet().stream().filter(name -> !deployment.getNotAwaitedList().contains(name))
+                .map(images::get).filter(image -> image.endsWith("-" + deployment.getId())).toList();
         String seen = deployment.getId() + " is " + deployment.getState() + " with " + images;
         if (deployment.getState() == State.SUCCEEDED) {
             Rules.require(
                     own.size() == deployment.getChangesList().stream()
-                            .filter(change -> change.getAction() != DeployedService.Action.REMOVE).count(),
+                            .filter(change -> change.getAction() != DeployedService.Action.REMOVE
+                                    && !deployment.getNotAwaitedList().contains(change.getName()))
+                            .count(),
                     "a success has made all its changes", seen);
             Rules.require(own.stream().noneMatch(image -> image.matches("(missing|broken|unhealthy|crashing|late).*")),
                     "no bad version succeeds", seen);

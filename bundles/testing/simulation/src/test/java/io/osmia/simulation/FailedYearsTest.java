@@ -8,12 +8,12 @@ class FailedYearsTest {
 
     /**
      * In this order: a commit behind an open deployment while a machine is off; a preemption beside a node with a read-only disk; a job that
-     * a new leader sent to a node that was cut off.
+     * a new leader sent to a node that was cut off; a rollback by hand during a commit whose migration fails.
      */
     @Tag("long")
     @Test
     void theLatestFailuresDoNotReturn() {
-        Seeds.check(new long[] {1_922_585_543L, 1_922_585_565L, 1_922_585_585L}, RandomYearRun::new);
+        Seeds.check(new long[] {1_922_585_543L, 1_922_585_565L, 1_922_585_585L, 1_922_585_518L}, RandomYearRun::new);
     }
 
     /** The calendar has changed since these failed, so they play other events now. */

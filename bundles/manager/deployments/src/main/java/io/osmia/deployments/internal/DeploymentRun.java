@@ -1,5 +1,6 @@
 package io.osmia.deployments.internal;
 
+import com.google.common.collect.Maps;
 import io.osmia.orchestrator.Revision;
 import io.osmia.orchestrator.StackHistory;
 import io.osmia.settings.ServiceWrites;
@@ -19,11 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * The states of one deployment (rule 3.18). A new state is stored before the work that follows it. Timers are stored now and then,
@@ -77,9 +77,7 @@ final class DeploymentRun {
                 stored.clearServices();
             }
         } else {
-            changedByOthers().ifPresentOrElse(
-                    name -> end(State.SUPERSEDED, "a later change of service " + name + " has replaced it"),
-                    () -> step(passed));
+            stepAfter(ChangesByOthers.of(parts, present()), passed);
         }
         ended.clear();
         save();
@@ -135,15 +133,27 @@ final class DeploymentRun {
                 || (stored.hasTimeout() && !stored.getStaged() && !deployment().hasFailure());
     }
 
-    /** The first service that has neither the expected spec, nor the one that its own failure action has restored. */
-    private Optional<String> changedByOthers() {
-        View view = parts.view();
-        Map<String, Long> expected = new LinkedHashMap<>();
-        stored.getServicesList().forEach(service -> expected.put(service.getName(), service.getSpec()));
-        new WriteStep(parts, present()).pending(view).values()
-                .forEach(write -> expected.put(ServiceWrites.name(write), Specs.fingerprint(write.getBefore())));
-        expected.entrySet().removeIf(entry -> Specs.isExpected(view, entry.getKey(), entry.getValue()));
-        return expected.keySet().stream().findFirst();
+    private void stepAfter(ChangesByOthers changes, long passed) {
+        if (changes.supersede()) {
+            end(State.SUPERSEDED, "a later change of service " + changes.names().getFirst() + " has replaced it");
+        } else {
+            changes.names().forEach(this::leaveOut);
+            step(passed);
+        }
+    }
+
+    private void leaveOut(String name) {
+        SortedMap<String, ServiceWrite> undo = records.writes(parts.view(), DeploymentRecords.Queue.UNDO);
+        parts.writeAll(DeploymentRecords
+                .removing(Maps.filterValues(undo, write -> ServiceWrites.name(write).equals(name)).keySet()));
+        List<ServiceProgress> others =
+                stored.getServicesList().stream().filter(other -> !other.getName().equals(name)).toList();
+        stored.clearServices().addAllServices(others);
+        if (stored.getRest().getSuspected().getService().equals(name)) {
+            stored.getRestBuilder().clearSuspected().clearSuspectedFor();
+        }
+        deployment().addNotAwaited(name)
+                .addWarnings("service " + name + " was changed meanwhile, so it is neither judged nor rolled back");
     }
 
     private Finding judge(long passed) {
