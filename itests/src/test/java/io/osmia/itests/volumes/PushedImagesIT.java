@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.docker.DockerHost;
+import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.network.HostCluster;
@@ -91,6 +92,46 @@ class PushedImagesIT {
                     .hasSize(11);
             hosts.osmia("service scale --wait shop=1");
             assertThat(words(hosts, "shop")).containsExactly("used");
+        }
+    }
+
+    @Test
+    void aPruneLeavesTheLastTenTagsOfARepositoryAndThoseOfServices() throws Exception {
+        try (VolumeHosts hosts = new VolumeHosts(dir, 3); PrivateDocker laptop = PrivateDocker.start()) {
+            hosts.start();
+            DockerHost user = new DockerHost(laptop.socket());
+            for (int version = 0; version < 13; version++) {
+                build(laptop, "version" + version);
+                String name = version == 0 ? "tools:0" : "shop:" + version;
+                user.sh("docker tag shop " + name);
+                hosts.osmia("image push --engine " + laptop.socket() + " " + name);
+            }
+            hosts.osmia("service create --name shop --replicas 0 --stop-signal KILL shop:1 sleep 9999");
+
+            String report = hosts.osmia("node prune");
+
+            assertThat(report.lines().filter(line -> line.contains("removed"))).as(report).hasSize(3)
+                    .allMatch(line -> line.matches(".*shop:2\\b.*"));
+            for (int host = 1; host <= 3; host++) {
+                assertThat(hosts.engine(host).get("/images/json")).doesNotContain("shop:2")
+                        .contains("tools:0\"", "shop:1\"", "shop:3\"", "shop:12\"");
+            }
+            hosts.osmia("service scale --wait shop=1");
+            assertThat(words(hosts, "shop")).containsExactly("version1");
+        }
+    }
+
+    @Test
+    void aDeployerIsToldToUseARegistry() throws Exception {
+        try (VolumeHosts hosts = new VolumeHosts(dir, 1); PrivateDocker laptop = PrivateDocker.start()) {
+            HostCluster cluster = hosts.start();
+            build(laptop, "first");
+            hosts.osmia("team create shop");
+            hosts.osmia("cluster certificate ci " + dir.resolve("ci") + " --role deployer --team shop");
+
+            assertThat(hosts.script("! " + Distribution.launcher() + " --host " + cluster.manager().remoteAddress() + " --certificates " + dir.resolve("ci")
+                    + " image push --engine " + laptop.socket() + " shop 2>&1"))
+                    .contains("only an operator may copy images to the nodes; push the image to a registry");
         }
     }
 

@@ -142,6 +142,15 @@ class TransfersIT {
     }
 
     @Test
+    void aTerminalShowsHowFarTheNodesHaveCome() throws Exception {
+        hosts.start();
+        String command = Distribution.launcher() + " --socket " + cluster.manager().socket() + " " + push(1, "first");
+
+        assertThat(hosts.script("script -qec '" + command + "' /dev/null"))
+                .containsPattern("node n3: image, \\d+.\\d MiB copied").contains("n3: copied");
+    }
+
+    @Test
     void transfersOutlastOutagesOfManagers() throws Throwable {
         hosts.start(JoinTokens::getManager);
         assertThat(cluster.leader()).isSameAs(cluster.on(1));

@@ -8,6 +8,9 @@ import java.util.regex.Pattern;
  */
 public final class PushedTag {
 
+    /** The last versions of an image stay even if no service names them: a stack can bring a removed service back. */
+    public static final int LAST_VERSIONS = 10;
+
     private static final int DIGITS = 12;
 
     /** Users' own tags often end with 12 digits of a commit. */
@@ -34,6 +37,10 @@ public final class PushedTag {
     /** The reference without its version, if it has one. */
     public static String name(String reference) {
         return SUFFIX.matcher(reference).replaceFirst("");
+    }
+
+    public static boolean is(String reference) {
+        return SUFFIX.matcher(reference).find();
     }
 
     /** The same version, with the name in this spelling. */

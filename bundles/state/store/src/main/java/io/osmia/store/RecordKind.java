@@ -17,6 +17,7 @@ import io.osmia.wire.swarmkit.Annotations;
 import io.osmia.wire.swarmkit.Extension;
 import io.osmia.wire.swarmkit.Resource;
 import io.osmia.wire.swarmkit.ServiceSpec;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -98,6 +99,14 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     /** The keys that have a record; their objects may have been removed. */
     public List<String> keys(View view) {
         return view.find(Table.RESOURCES, new By.Kind(kind)).stream()
+                .flatMap(resource -> key(resource).stream())
+                .toList();
+    }
+
+    /** As {@link #keys}, in the order of their last writes. */
+    public List<String> newestFirst(View view) {
+        return view.find(Table.RESOURCES, new By.Kind(kind)).stream()
+                .sorted(Comparator.comparingLong((Resource record) -> record.getMeta().getVersion().getIndex()).reversed())
                 .flatMap(resource -> key(resource).stream())
                 .toList();
     }

@@ -10,10 +10,8 @@ import io.osmia.store.Tx;
 import io.osmia.wire.osmia.ImageVersion;
 import io.osmia.wire.osmia.PushedImage;
 import io.osmia.wire.swarmkit.Node;
-import io.osmia.wire.swarmkit.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,9 +22,6 @@ import java.util.stream.Stream;
 record PushedImages(Store store, long term) {
 
     private static final RecordKind<PushedImage> RECORDS = RecordKind.PUSHED_IMAGES;
-
-    /** The last versions of an image stay even if no service names them: a stack can bring a removed service back. */
-    private static final int LAST_VERSIONS = 10;
 
     /** Records that no service names. An image is pushed before its service exists, and a stack can roll back ten deployments. */
     static final int MOST_UNUSED = 200;
@@ -74,7 +69,7 @@ record PushedImages(Store store, long term) {
             versions.remove(newest);
             versions.add(newest);
             Set<String> used = used(tx);
-            List<String> outdated = versions.reversed().stream().skip(LAST_VERSIONS)
+            List<String> outdated = versions.reversed().stream().skip(PushedTag.LAST_VERSIONS)
                     .filter(former -> !used.contains(PushedTag.of(key, former))).limit(MOST_REMOVED).toList();
             versions.removeAll(outdated);
             RECORDS.putIfRoom(tx, key, stored.toBuilder().clearKeptVersions().addAllKeptVersions(versions).build());
@@ -109,15 +104,12 @@ record PushedImages(Store store, long term) {
     }
 
     private static void removeOldest(Tx tx, String newest) {
-        List<Resource> records = tx.find(Table.RESOURCES, new By.Kind(RECORDS.kind()));
-        if (records.size() <= MOST_UNUSED) {
+        List<String> names = RECORDS.newestFirst(tx);
+        if (names.size() <= MOST_UNUSED) {
             return;
         }
         Set<String> used = used(tx);
-        records.stream()
-                .sorted(Comparator.comparingLong((Resource record) -> record.getMeta().getVersion().getIndex())
-                        .reversed())
-                .flatMap(record -> RECORDS.key(record).stream())
+        names.stream()
                 .filter(key -> !key.equals(newest) && !used.contains(key))
                 .skip(MOST_UNUSED)
                 .limit(MOST_REMOVED)

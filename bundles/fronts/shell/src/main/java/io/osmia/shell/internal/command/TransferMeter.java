@@ -2,9 +2,6 @@ package io.osmia.shell.internal.command;
 
 import io.osmia.shell.internal.text.AtTerminal;
 import io.osmia.text.VisibleText;
-import java.io.FilterInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
@@ -12,7 +9,7 @@ import java.util.Locale;
 /** Shows at a terminal how far a long transfer has come. A short one prints nothing. For one thread. */
 public final class TransferMeter {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    public static final Duration INTERVAL = Duration.ofSeconds(5);
 
     private final NodeConnection session;
     private final String subject;
@@ -42,20 +39,5 @@ public final class TransferMeter {
             session.err().println(VisibleText.line(subject + ": " + amount(bytes, total) + " copied"));
             session.err().flush();
         }
-    }
-
-    /** The stream, whose reads this meter shows. */
-    public InputStream watch(InputStream source) {
-        return new FilterInputStream(source) {
-            private long bytes;
-
-            @Override
-            public int read(byte[] into, int offset, int length) throws IOException {
-                int count = in.read(into, offset, length);
-                bytes += Math.max(0, count);
-                show(bytes, 0);
-                return count;
-            }
-        };
     }
 }

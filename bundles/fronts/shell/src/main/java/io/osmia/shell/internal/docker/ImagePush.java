@@ -2,15 +2,17 @@ package io.osmia.shell.internal.docker;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.osmia.client.engine.EngineCall;
 import io.osmia.client.engine.EngineReply;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
 import io.osmia.model.ImageReference;
+import io.osmia.shell.internal.cluster.ImageProgress;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
 import io.osmia.shell.internal.command.SessionCommand;
-import io.osmia.shell.internal.command.TransferMeter;
 import io.osmia.text.VisibleText;
 import io.osmia.transport.HttpCall;
 import java.io.IOException;
@@ -53,12 +55,20 @@ final class ImagePush extends SessionCommand {
         if (engines.nodes().isEmpty()) {
             throw Failure.refused("no node of this cluster has Docker or Podman; see 'osmia executor ls'");
         }
+        try {
+            push(engines, name);
+        } catch (StatusRuntimeException e) {
+            throw e.getStatus().getCode() != Status.Code.PERMISSION_DENIED ? e
+                    : Failure.refused("only an operator may copy images to the nodes; push the image to a registry");
+        }
+    }
+
+    private void push(NodeEngines engines, String name) throws IOException {
         Optional<Source> local = socket().flatMap(socket -> local(socket, name));
         Source source = local.isPresent() ? local.get() : onNode(engines, name);
         List<ImageCopy.Outcome> outcomes;
-        try {
-            outcomes = ImageCopy.push(engines, name, source.inspection(),
-                    () -> new TransferMeter(session, name).watch(source.archive().open()));
+        try (var _ = new ImageProgress(session, engines.nodes())) {
+            outcomes = ImageCopy.push(engines, name, source.inspection(), source.archive());
         } catch (IOException e) {
             throw Failure.refused("image " + name + " cannot be read: " + e.getMessage());
         }

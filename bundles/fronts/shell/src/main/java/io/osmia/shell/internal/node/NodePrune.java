@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "prune", description = "Remove unused images that Osmia has pulled on the nodes.", footer = {"",
-    "Volumes, and images that Osmia has not pulled itself, are never removed."})
+@Command(name = "prune", description = "Remove unused images that Osmia has pulled or pushed to the nodes.", footer = {"",
+    "Volumes and other images are never removed, nor the last ten that were pushed to a repository."})
 final class NodePrune extends SessionCommand {
 
     @Parameters(paramLabel = "NODE", arity = "0..*", description = "Names, IDs or ID prefixes. Default: all nodes that support it.")
@@ -54,7 +54,7 @@ final class NodePrune extends SessionCommand {
             String name = image.getNamesList().stream().findFirst().orElse(image.getId());
             table.row(node.getDescription().getHostname(), name.replaceFirst("(@sha256:.{12}).*", "$1"),
                     Amount.size(image.getBytes()),
-                    Age.of(image.getUsed(), session.now()),
+                    image.hasUsed() ? Age.of(image.getUsed(), session.now()) : "",
                     image.getKept().isEmpty() ? removed : "stays: " + image.getKept());
         }
     }

@@ -7,9 +7,9 @@ import io.grpc.StatusRuntimeException;
 import io.osmia.api.program.Program;
 import io.osmia.client.engine.ImageCopy;
 import io.osmia.client.engine.NodeEngines;
+import io.osmia.shell.internal.cluster.ImageProgress;
 import io.osmia.shell.internal.command.Failure;
 import io.osmia.shell.internal.command.NodeConnection;
-import io.osmia.shell.internal.command.TransferMeter;
 import io.osmia.shell.internal.command.Warning;
 import io.osmia.stack.model.BuiltImage;
 import io.osmia.stack.model.ImageBuild;
@@ -85,8 +85,9 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
     void copyToNodes(ImageBuild build, BuiltImage built) {
         String image = built.name();
         List<ImageCopy.Outcome> outcomes;
-        try {
-            outcomes = ImageCopy.copy(NodeEngines.of(session.client()), image, built.inspection(), archive(image));
+        NodeEngines engines = NodeEngines.of(session.client());
+        try (var _ = new ImageProgress(session, engines.nodes())) {
+            outcomes = ImageCopy.copy(engines, image, built.inspection(), () -> save(image));
         } catch (IOException e) {
             throw failure(build, "image " + image + " cannot be read: " + e.getMessage());
         } catch (StatusRuntimeException e) {
@@ -119,9 +120,9 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
 
     /** As {@code osmia image push}. A node that does not get the image may still be able to pull it. */
     void push(String image, JsonElement inspection) {
-        try {
-            for (ImageCopy.Outcome outcome : ImageCopy.push(NodeEngines.of(session.client()), image, inspection,
-                    archive(image))) {
+        NodeEngines engines = NodeEngines.of(session.client());
+        try (var _ = new ImageProgress(session, engines.nodes())) {
+            for (ImageCopy.Outcome outcome : ImageCopy.push(engines, image, inspection, () -> save(image))) {
                 report(image, outcome);
             }
         } catch (IOException e) {
@@ -139,10 +140,6 @@ record ImageBuilds(NodeConnection session, PrintStream progress) {
 
     private static String lack(String image, ImageCopy.Outcome outcome) {
         return "image " + image + " is not on " + outcome.node() + ": " + outcome.reason();
-    }
-
-    private ImageCopy.Archive archive(String image) {
-        return () -> new TransferMeter(session, image).watch(save(image));
     }
 
     private InputStream save(String image) throws IOException {

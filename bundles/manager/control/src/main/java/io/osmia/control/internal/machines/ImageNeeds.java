@@ -2,10 +2,12 @@ package io.osmia.control.internal.machines;
 
 import io.osmia.control.Refusal;
 import io.osmia.model.ImageReference;
+import io.osmia.model.PushedTag;
 import io.osmia.model.RegistryAuth;
 import io.osmia.orchestrator.SpecHistory;
 import io.osmia.orchestrator.StackHistory;
 import io.osmia.store.By;
+import io.osmia.store.RecordKind;
 import io.osmia.store.Table;
 import io.osmia.store.View;
 import io.osmia.wire.osmia.CheckImagesRequest;
@@ -13,6 +15,7 @@ import io.osmia.wire.osmia.PulledImage;
 import io.osmia.wire.osmia.PulledImages;
 import io.osmia.wire.osmia.ResolveImageRequest;
 import io.osmia.wire.osmia.ResolveImageResponse;
+import io.osmia.wire.osmia.ServiceRevision;
 import io.osmia.wire.swarmkit.ContainerSpec;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.ServiceSpec;
@@ -20,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -49,15 +53,23 @@ final class ImageNeeds {
         List<Service> services = view.find(Table.SERVICES, By.ALL);
         services.forEach(service -> need(service.getSpec(), "a service needs it"));
         services.forEach(service -> need(service.getPreviousSpec(), "a rollback needs it"));
-        StackHistory.removedServices(view, request.getUrgent())
-                .forEach(spec -> need(spec, "a rollback of a stack needs it"));
-        // Scaling replaces the previous spec, but a stack still rolls back to the revision before the present one.
-        services.stream().flatMap(service -> SpecHistory.of(view, service).reversed().stream()
-                .limit(request.getUrgent() ? 2 : Long.MAX_VALUE))
-                .forEach(revision -> need(revision.getSpec(), "an older revision of a service uses it"));
+        needHistory(services, request.getUrgent(), _ -> true);
+        if (request.getUrgent()) { // no registry has these
+            needHistory(services, false, spec -> PushedTag.is(spec.getTask().getContainer().getImage()));
+        }
         return PulledImages.newBuilder().addAllImages(request.getImagesList().stream()
                 .gather(Gatherers.mapConcurrent(MOST_IMAGES, image -> image.toBuilder().setKept(reason(image)).build()))
                 .toList()).build();
+    }
+
+    private void needHistory(List<Service> services, boolean onlyLast, Predicate<ServiceSpec> counts) {
+        StackHistory.removedServices(view, onlyLast).filter(counts)
+                .forEach(spec -> need(spec, "a rollback of a stack needs it"));
+        // Scaling replaces the previous spec, but a stack still rolls back to the revision before the present one.
+        services.stream().flatMap(service -> SpecHistory.of(view, service).reversed().stream()
+                .limit(onlyLast ? 2 : Long.MAX_VALUE))
+                .map(ServiceRevision::getSpec).filter(counts)
+                .forEach(spec -> need(spec, "an older revision of a service uses it"));
     }
 
     private void need(ServiceSpec spec, String reason) {
@@ -74,7 +86,25 @@ final class ImageNeeds {
         return Stream
                 .concat(image.getNamesList().stream(), Stream.of(ImageReference.localName("sha256:" + image.getId())))
                 .flatMap(name -> Stream.ofNullable(needed.get(name))).findFirst()
-                .orElseGet(() -> isSupplied(image) ? "" : "the leader cannot confirm that a registry has it");
+                .orElseGet(() -> reasonWhenUnused(image));
+    }
+
+    private String reasonWhenUnused(PulledImage image) {
+        List<String> pushed = image.getNamesList().stream().filter(PushedTag::is).toList();
+        if (!pushed.isEmpty()) {
+            return pushed.stream().allMatch(this::isOutdated) ? ""
+                    : "it is one of the last " + PushedTag.LAST_VERSIONS + " that were pushed to its repository";
+        }
+        return isSupplied(image) ? "" : "the leader cannot confirm that a registry has it";
+    }
+
+    /** Whether enough other versions were pushed to its repository later, under any tags. */
+    private boolean isOutdated(String pushedTag) {
+        String repository = pushedTag.substring(0, pushedTag.lastIndexOf(':') + 1);
+        List<String> last = RecordKind.PUSHED_IMAGES.newestFirst(view).stream().filter(name -> name.startsWith(repository))
+                .map(name -> PushedTag.version(RecordKind.PUSHED_IMAGES.get(view, name).getVersion().getContentDigest()))
+                .distinct().limit(PushedTag.LAST_VERSIONS).toList();
+        return last.size() == PushedTag.LAST_VERSIONS && last.stream().noneMatch(pushedTag::endsWith);
     }
 
     private boolean isSupplied(PulledImage image) {

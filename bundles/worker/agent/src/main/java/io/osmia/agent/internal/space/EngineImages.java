@@ -8,6 +8,7 @@ import com.google.gson.JsonParser;
 import io.osmia.api.executor.EngineSocket;
 import io.osmia.api.executor.Executor;
 import io.osmia.model.ImageReference;
+import io.osmia.model.PushedTag;
 import io.osmia.transport.HttpCall;
 import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.osmia.PulledImage;
@@ -52,6 +53,12 @@ record EngineImages(Path socket) {
         return ids("/images/json", "Id");
     }
 
+    /** The ids of the images that {@code osmia image push} has tagged. */
+    Set<String> pushed() throws IOException {
+        return list("/images/json").filter(image -> GoJson.texts(image, "RepoTags").stream().anyMatch(PushedTag::is))
+                .map(image -> id(image, "Id")).collect(Collectors.toSet());
+    }
+
     Set<String> ofContainers() throws IOException {
         return ids("/containers/json?all=1", "ImageID");
     }
@@ -77,8 +84,12 @@ record EngineImages(Path socket) {
     }
 
     private Set<String> ids(String path, String field) throws IOException {
+        return list(path).map(object -> id(object, field)).collect(Collectors.toSet());
+    }
+
+    private Stream<JsonElement> list(String path) throws IOException {
         if (get(path).orElse(null) instanceof JsonArray list) {
-            return list.asList().stream().map(object -> id(object, field)).collect(Collectors.toSet());
+            return list.asList().stream();
         }
         throw new IOException("the engine has no list at " + path);
     }

@@ -64,7 +64,7 @@ final class ImageCleaning {
             situation = now;
             pause = SHORTEST_PAUSE;
         }
-        if (images.isEmpty() || System.nanoTime() - lastRun < pause.toNanos()) {
+        if (System.nanoTime() - lastRun < pause.toNanos()) {
             return false;
         }
         lastRun = System.nanoTime();
@@ -74,7 +74,7 @@ final class ImageCleaning {
 
     /** Removes all images that may go, whatever the threshold. */
     List<PulledImage> pruneAll(MachineStream leader, boolean plan) throws IOException {
-        if (ledger.longestUnusedFirst().isEmpty()) {
+        if (engine().isEmpty() && ledger.longestUnusedFirst().isEmpty()) {
             return List.of();
         }
         EngineImages engine = engine().orElseThrow(() -> new IOException("it has no engine: " + runtime.lack()));

@@ -1,6 +1,7 @@
 package io.osmia.agent.internal.space;
 
 import com.google.protobuf.Timestamp;
+import io.osmia.model.PushedTag;
 import io.osmia.os.DurableFiles;
 import io.osmia.roles.Clock;
 import io.osmia.wire.Times;
@@ -9,6 +10,7 @@ import io.osmia.wire.osmia.PulledImages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The images that this node has pulled, in a file. An image that is missing here is never removed. Thread-safe. */
+/** The images that this node has pulled, or that were pushed to it, in a file. An image that is missing here is never removed. Thread-safe. */
 final class ImageLedger {
 
     private static final Logger LOG = LoggerFactory.getLogger(ImageLedger.class);
@@ -72,6 +75,22 @@ final class ImageLedger {
         });
         unsaved = true;
         save();
+    }
+
+    /** Records the pushed images, which arrive without this node's doing. Unless a task has used one since, it counts as the oldest. */
+    void addPushed(EngineImages engine) throws IOException {
+        for (String id : engine.pushed()) {
+            engine.find(id).ifPresent(found -> images.compute(id, (_, former) -> withPushedNames(found, former)));
+            unsaved = true;
+        }
+    }
+
+    private static PulledImage withPushedNames(PulledImage found, @Nullable PulledImage former) {
+        PulledImage known = former == null ? found.toBuilder().clearNames().build() : former;
+        Set<String> names = new TreeSet<>(known.getNamesList());
+        found.getNamesList().stream().filter(name -> PushedTag.is(name) || name.contains("@"))
+                .forEach(name -> Collections.addAll(names, name, PushedTag.name(name)));
+        return known.toBuilder().clearNames().addAllNames(names).build();
     }
 
     /** Notes the use of the image that has got this name last; false if there is none. */

@@ -82,13 +82,14 @@ final class ImagePruner {
 
     /** The images of the ledger with their present names, and this node's reasons to keep them. */
     private List<PulledImage> inspect(EngineImages engine) throws IOException {
+        ledger.addPushed(engine);
         Set<String> ofContainers = engine.ofContainers();
         Set<String> ofTasks = ofTasks();
         List<PulledImage> present = new ArrayList<>();
         for (PulledImage recorded : ledger.longestUnusedFirst()) {
             engine.find(recorded.getId()).ifPresentOrElse(found -> {
                 PulledImage.Builder image =
-                        found.toBuilder().setPulled(recorded.getPulled()).setUsed(recorded.getUsed());
+                        found.toBuilder().mergeFrom(recorded.toBuilder().clearNames().clearBytes().build());
                 // An image that has lost its tag to a newer one may have lost its digest too.
                 recorded.getNamesList().stream()
                         .filter(name -> name.contains("@") && !found.getNamesList().contains(name))
@@ -121,7 +122,7 @@ final class ImagePruner {
             }
             engine.remove(image);
             ledger.forget(image.getId());
-            LOG.info("image {} is removed, unused since {}", image.getNamesList(), Times.of(image.getUsed()));
+            LOG.info("the unused image {} is removed", image.getNamesList());
             return "";
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
