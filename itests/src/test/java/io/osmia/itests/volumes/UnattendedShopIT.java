@@ -175,7 +175,7 @@ class UnattendedShopIT {
         assertThat(ends(State.SUCCEEDED).getChangesList()).map(DeployedService::getName).containsExactly("shop_migrate",
                 "shop_web");
 
-        edit("s/NOTE: one/NOTE: \"${UNSET}\"/");
+        edit("s/NOTE: one/NOTE: two, MORE: \"${UNSET}\"/");
         ends(State.SUCCEEDED);
         for (String command : List.of("git ls", "status")) {
             osmia.awaits(command, "UNSET");
