@@ -1,6 +1,7 @@
 package io.osmia.itests.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import com.google.gson.JsonParser;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
 import io.osmia.itests.docker.DockerHost;
@@ -9,6 +10,7 @@ import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.network.HostCluster;
 import io.osmia.itests.network.Images;
+import io.osmia.wire.engine.GoJson;
 import io.osmia.wire.swarmkit.Task;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,6 +120,10 @@ class PushedImagesIT {
             }
             hosts.osmia("service scale --wait shop=1");
             assertThat(words(hosts, "shop")).containsExactly("version1");
+
+            String id = GoJson.text(JsonParser.parseString(hosts.engine(3).get("/images/shop:3/json")), "Id");
+            hosts.engine(3).delete("/images/" + id + "?force=true");
+            assertThat(hosts.osmia("node prune n3")).contains("shop:4").doesNotContain("shop:3");
         }
     }
 

@@ -49,6 +49,15 @@ record EngineImages(Path socket) {
                 .build());
     }
 
+    Optional<PulledImage> findById(String id) throws IOException {
+        return find(nameOfId(id));
+    }
+
+    /** Podman answers 500 for the bare id of an image that is gone. */
+    private static String nameOfId(String id) {
+        return "sha256:" + id;
+    }
+
     Set<String> all() throws IOException {
         return ids("/images/json", "Id");
     }
@@ -80,7 +89,7 @@ record EngineImages(Path socket) {
                 call("DELETE /images/" + name, REMOVING);
             }
         }
-        call("DELETE /images/" + image.getId(), REMOVING);
+        call("DELETE /images/" + nameOfId(image.getId()), REMOVING);
     }
 
     private Set<String> ids(String path, String field) throws IOException {

@@ -80,7 +80,7 @@ final class ImageLedger {
     /** Records the pushed images, which arrive without this node's doing. Unless a task has used one since, it counts as the oldest. */
     void addPushed(EngineImages engine) throws IOException {
         for (String id : engine.pushed()) {
-            engine.find(id).ifPresent(found -> images.compute(id, (_, former) -> withPushedNames(found, former)));
+            engine.findById(id).ifPresent(found -> images.compute(id, (_, former) -> withPushedNames(found, former)));
             unsaved = true;
         }
     }

@@ -87,7 +87,7 @@ final class ImagePruner {
         Set<String> ofTasks = ofTasks();
         List<PulledImage> present = new ArrayList<>();
         for (PulledImage recorded : ledger.longestUnusedFirst()) {
-            engine.find(recorded.getId()).ifPresentOrElse(found -> {
+            engine.findById(recorded.getId()).ifPresentOrElse(found -> {
                 PulledImage.Builder image =
                         found.toBuilder().mergeFrom(recorded.toBuilder().clearNames().clearBytes().build());
                 // An image that has lost its tag to a newer one may have lost its digest too.
