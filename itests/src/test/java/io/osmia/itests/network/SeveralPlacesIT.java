@@ -130,10 +130,10 @@ class SeveralPlacesIT {
         await(BLOCKED, SeveralPlacesIT::isBlocked);
         String status = cluster.manager().cli("status").out();
         System.out.println(status);
-        assertThat(status).containsOnlyOnce("traffic is blocked").contains("between n3 and n4",
-                "Forward UDP port 51820 to n3");
+        assertThat(status).containsOnlyOnce("traffic is blocked").contains("between n4 and n3",
+                "Forward UDP port 51820 to n4");
 
-        NatRouter.sh(hosts, 3, "iptables -t nat -A PREROUTING -i wan -p udp --dport 51820 -j DNAT --to 192.168.3.2");
+        NatRouter.sh(hosts, 4, "iptables -t nat -A PREROUTING -i wan -p udp --dport 51820 -j DNAT --to 192.168.4.2");
         await("the end of the problem", () -> !isBlocked());
         allWorksThrough(4);
     }
