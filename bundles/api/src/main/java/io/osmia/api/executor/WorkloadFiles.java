@@ -47,7 +47,7 @@ final class WorkloadFiles {
     }
 
     static ExecutorException detached() {
-        return ExecutorException.temporary("the executor was uninstalled or replaced");
+        return ExecutorException.temporary("the executor has left this node: it was uninstalled or replaced");
     }
 
     /** {@link Instant#EPOCH} before the start, and if the time is lost. */
