@@ -44,6 +44,8 @@ final class MavenProject {
                         "-Dmaven.repo.local=" + dir.resolve("repository"),
                         "-Dmaven.repo.local.tail=" + home.resolve("maven") + ","
                                 + System.getProperty("osmia.repository"),
+                        // The jars of maven/ are symbolic links, which a local repository refuses by default.
+                        "-Daether.lrm.enhanced.verifyRealPath=false",
                         phase),
                 BOUND);
         if (result.code() != 0) {

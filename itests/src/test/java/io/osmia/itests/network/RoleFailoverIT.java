@@ -67,7 +67,7 @@ class RoleFailoverIT {
                     "member=exec:true", "--publish", "5432:5432", "--port-role", "5432=primary", "--exclusive-role",
                     "primary");
             // With an exclusive role, a node's restart does write its tasks (rule 5.17).
-            assertThat(cluster.manager().cli("service", "update", "--label-rm", "osmia.exclusive-roles", "pg").code())
+            assertThat(cluster.manager().cli("service", "update", "--label-add", "osmia.exclusive-roles=", "pg").code())
                     .isZero();
             await("all pass", () -> cluster.running("pg").stream()
                     .filter(task -> ProbeResults.of(task.getStatus()).equals(new ProbeResults(true, List.of("member"))))
