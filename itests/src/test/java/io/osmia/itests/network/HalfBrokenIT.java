@@ -127,7 +127,7 @@ class HalfBrokenIT {
     void aPortThatIsBlockedInOneDirectionIsAProblemUntilItOpens(int port, String hit, String spared) throws Exception {
         try (var _ = dropping("ip saddr " + hosts.address(2) + " udp dport " + port)) {
             assertThat(statusWith(BLOCKED)).containsOnlyOnce("traffic is blocked")
-                    .contains("between n2 and n3 (UDP port " + port + ").");
+                    .contains("between n3 and n2 (UDP port " + port + ").");
             assertThat(addresses(hit)).isEqualTo(2);
             assertThat(addresses(spared)).isEqualTo(3);
         }
