@@ -7,6 +7,7 @@ import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
 import io.osmia.itests.harness.SharedCluster;
 import io.osmia.itests.harness.Wanted;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.osmia.ListProblemsRequest;
 import io.osmia.wire.osmia.ProblemsGrpc;
 import io.osmia.wire.swarmkit.JoinTokens;
@@ -132,6 +133,23 @@ class HalfBrokenIT {
             assertThat(addresses(spared)).isEqualTo(3);
         }
         await("the end of the problem", () -> !has(BLOCKED));
+    }
+
+    /** Without nft, a node stays as it is at each start until its networks are ready. */
+    @Test // rule 5.5.3
+    void encryptedTrafficReachesANodeWhoseNetworksHaveNotStarted() throws Throwable {
+        List<String> addresses = Perl.resolve(inTask, "tasks.pay");
+        cluster.whileStopped(3, () -> hosts.sh(3, "mount --bind /dev/null /usr/sbin/nft"));
+        try {
+            await("the leader knows", () -> cluster.manager().control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream().anyMatch(node -> node.getDescription().getEngine().containsLabels(NetworkLabels.OFF)));
+            Awaitility.await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
+                for (String address : addresses) {
+                    assertThat(Perl.ask(inTask, address + ":80")).as(address).isNotEmpty();
+                }
+            });
+        } finally {
+            cluster.whileStopped(3, () -> hosts.sh(3, "umount /usr/sbin/nft"));
+        }
     }
 
     @Test

@@ -10,12 +10,14 @@ import io.osmia.settings.ExclusiveRoles;
 import io.osmia.store.By;
 import io.osmia.store.Table;
 import io.osmia.store.Tx;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.Unconfirmed;
 import io.osmia.wire.swarmkit.Node;
 import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Service;
 import io.osmia.wire.swarmkit.Task;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 record NodeWrite(
         String nodeId, NodeStatus.State state, String message, String addr, @Nullable NodeDescription description,
         boolean massSilence, boolean newSession) {
+
+    private static final Set<String> TUNNEL_LABELS = Set.of(NetworkLabels.KEY, NetworkLabels.TUNNEL_PORT, NetworkLabels.INTERFACES);
 
     static NodeWrite connected(String nodeId, String addr, @Nullable NodeDescription description, boolean newSession) {
         return new NodeWrite(nodeId, NodeStatus.State.READY, "", addr, description, false, newSession);
@@ -74,7 +78,7 @@ record NodeWrite(
             next.getStatusBuilder().setAddr(addr);
         }
         if (description != null) {
-            next.setDescription(description);
+            next.setDescription(withTunnelOf(node, description));
         }
         if (node.getStatus().getState() == NodeStatus.State.DOWN) {
             tx.find(Table.TASKS, By.node(nodeId)).forEach(task -> RoleHolders.remember(tx, task));
@@ -87,6 +91,23 @@ record NodeWrite(
         if (!changed.equals(node)) {
             tx.update(Table.NODES, changed);
         }
+    }
+
+    /**
+     * A node may describe itself before its networks have started (rule 5.5.3). The kernel still has its tunnel, which all other nodes
+     * would close without these labels.
+     */
+    private static NodeDescription withTunnelOf(Node stored, NodeDescription reported) {
+        if (!reported.getEngine().containsLabels(NetworkLabels.OFF)) {
+            return reported;
+        }
+        NodeDescription.Builder kept = reported.toBuilder();
+        stored.getDescription().getEngine().getLabelsMap().forEach((key, value) -> {
+            if (TUNNEL_LABELS.contains(key)) {
+                kept.getEngineBuilder().putLabels(key, value);
+            }
+        });
+        return kept.build();
     }
 
     /** The node's repeated reports remove the mark. Only the gate for planned stops and exclusive roles need it. */

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.model.Rejections;
 import io.osmia.store.Table;
 import io.osmia.store.machine.LocalStore;
+import io.osmia.wire.NetworkLabels;
 import io.osmia.wire.Times;
+import io.osmia.wire.swarmkit.NodeDescription;
 import io.osmia.wire.swarmkit.NodeStatus;
 import io.osmia.wire.swarmkit.Task;
 import io.osmia.wire.swarmkit.TaskState;
 import io.osmia.wire.swarmkit.TaskStatus;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Objects that have changed between a decision and its write are left alone. */
@@ -78,6 +81,24 @@ class PendingWritesTest {
         pending.node(NodeWrite.of("gone", NodeStatus.State.DOWN, "heartbeat failure"));
         write();
         assertThat(store.view().get(Table.NODES, "gone")).isNull();
+    }
+
+    @Test // rule 5.5.3
+    void aNodeKeepsItsKeyOnlyWhileItsNetworksAreOff() {
+        Objects.create(store, Objects.node("n", NodeStatus.State.READY));
+        labelsAfter(Map.of(NetworkLabels.KEY, "key", NetworkLabels.TUNNEL_PORT, "51820", NetworkLabels.ROUTES, ""));
+
+        assertThat(labelsAfter(Map.of(NetworkLabels.OFF, "not started"))).isEqualTo(
+                Map.of(NetworkLabels.OFF, "not started", NetworkLabels.KEY, "key", NetworkLabels.TUNNEL_PORT, "51820"));
+        assertThat(labelsAfter(Map.of(NetworkLabels.KEY_OFF, "no wg"))).containsOnlyKeys(NetworkLabels.KEY_OFF);
+    }
+
+    private Map<String, String> labelsAfter(Map<String, String> reported) {
+        NodeDescription.Builder description = NodeDescription.newBuilder();
+        description.getEngineBuilder().putAllLabels(reported);
+        pending.node(NodeWrite.connected("n", "", description.build(), true));
+        write();
+        return store.view().get(Table.NODES, "n").getDescription().getEngine().getLabelsMap();
     }
 
     @Test // rule 6.4.3
