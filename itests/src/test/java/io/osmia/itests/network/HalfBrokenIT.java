@@ -141,7 +141,10 @@ class HalfBrokenIT {
         List<String> addresses = Perl.resolve(inTask, "tasks.pay");
         cluster.whileStopped(3, () -> hosts.sh(3, "mount --bind /dev/null /usr/sbin/nft"));
         try {
-            await("the leader knows", () -> cluster.manager().control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList().stream().anyMatch(node -> node.getDescription().getEngine().containsLabels(NetworkLabels.OFF)));
+            await("the leader knows",
+                    () -> cluster.manager().control().listNodes(ListNodesRequest.getDefaultInstance()).getNodesList()
+                            .stream()
+                            .anyMatch(node -> node.getDescription().getEngine().containsLabels(NetworkLabels.OFF)));
             Awaitility.await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
                 for (String address : addresses) {
                     assertThat(Perl.ask(inTask, address + ":80")).as(address).isNotEmpty();

@@ -135,7 +135,8 @@ class PushedImagesIT {
             hosts.osmia("team create shop");
             hosts.osmia("cluster certificate ci " + dir.resolve("ci") + " --role deployer --team shop");
 
-            assertThat(hosts.script("! " + Distribution.launcher() + " --host " + cluster.manager().remoteAddress() + " --certificates " + dir.resolve("ci")
+            assertThat(hosts.script("! " + Distribution.launcher() + " --host " + cluster.manager().remoteAddress()
+                    + " --certificates " + dir.resolve("ci")
                     + " image push --engine " + laptop.socket() + " shop 2>&1"))
                     .contains("only an operator may copy images to the nodes; push the image to a registry");
         }

@@ -106,7 +106,8 @@ public record RecordKind<T extends Message>(String kind, String description, T e
     /** As {@link #keys}, in the order of their last writes. */
     public List<String> newestFirst(View view) {
         return view.find(Table.RESOURCES, new By.Kind(kind)).stream()
-                .sorted(Comparator.comparingLong((Resource record) -> record.getMeta().getVersion().getIndex()).reversed())
+                .sorted(Comparator.comparingLong((Resource record) -> record.getMeta().getVersion().getIndex())
+                        .reversed())
                 .flatMap(resource -> key(resource).stream())
                 .toList();
     }

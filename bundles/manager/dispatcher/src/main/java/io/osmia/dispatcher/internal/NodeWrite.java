@@ -32,7 +32,8 @@ record NodeWrite(
         String nodeId, NodeStatus.State state, String message, String addr, @Nullable NodeDescription description,
         boolean massSilence, boolean newSession) {
 
-    private static final Set<String> TUNNEL_LABELS = Set.of(NetworkLabels.KEY, NetworkLabels.TUNNEL_PORT, NetworkLabels.INTERFACES);
+    private static final Set<String> TUNNEL_LABELS =
+            Set.of(NetworkLabels.KEY, NetworkLabels.TUNNEL_PORT, NetworkLabels.INTERFACES);
 
     static NodeWrite connected(String nodeId, String addr, @Nullable NodeDescription description, boolean newSession) {
         return new NodeWrite(nodeId, NodeStatus.State.READY, "", addr, description, false, newSession);

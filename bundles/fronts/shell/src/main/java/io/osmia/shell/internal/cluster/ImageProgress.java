@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 /** Shows at a terminal how far the nodes have come with their copies of images, until it is closed. A short copy prints nothing. */
 public final class ImageProgress implements AutoCloseable {
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
 
     public ImageProgress(NodeConnection session, List<Node> nodes) {
         if (AtTerminal.is(session.err())) {
@@ -24,7 +25,8 @@ public final class ImageProgress implements AutoCloseable {
     }
 
     private static void show(NodeConnection session, List<Node> nodes) {
-        List<Transfer> images = TransferNotes.ask(session).stream().filter(transfer -> transfer.getKind().equals("image")).toList();
+        List<Transfer> images =
+                TransferNotes.ask(session).stream().filter(transfer -> transfer.getKind().equals("image")).toList();
         TransferNotes.lines(images, nodes).forEach(line -> session.err().println(VisibleText.line(line)));
         session.err().flush();
     }

@@ -17,7 +17,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "prune", description = "Remove unused images that Osmia has pulled or pushed to the nodes.", footer = {"",
+@Command(name = "prune", description = "Remove unused images that Osmia has pulled or pushed to the nodes.", footer = {
+    "",
     "Volumes and other images are never removed, nor the last ten that were pushed to a repository."})
 final class NodePrune extends SessionCommand {
 

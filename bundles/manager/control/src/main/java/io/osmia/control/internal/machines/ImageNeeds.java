@@ -101,9 +101,11 @@ final class ImageNeeds {
     /** Whether enough other versions were pushed to its repository later, under any tags. */
     private boolean isOutdated(String pushedTag) {
         String repository = pushedTag.substring(0, pushedTag.lastIndexOf(':') + 1);
-        List<String> last = RecordKind.PUSHED_IMAGES.newestFirst(view).stream().filter(name -> name.startsWith(repository))
-                .map(name -> PushedTag.version(RecordKind.PUSHED_IMAGES.get(view, name).getVersion().getContentDigest()))
-                .distinct().limit(PushedTag.LAST_VERSIONS).toList();
+        List<String> last =
+                RecordKind.PUSHED_IMAGES.newestFirst(view).stream().filter(name -> name.startsWith(repository))
+                        .map(name -> PushedTag
+                                .version(RecordKind.PUSHED_IMAGES.get(view, name).getVersion().getContentDigest()))
+                        .distinct().limit(PushedTag.LAST_VERSIONS).toList();
         return last.size() == PushedTag.LAST_VERSIONS && last.stream().noneMatch(pushedTag::endsWith);
     }
 
