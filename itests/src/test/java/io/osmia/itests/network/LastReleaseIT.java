@@ -95,7 +95,7 @@ class LastReleaseIT {
                     + Files.writeString(dir.resolve("stack.yml"), STACK.formatted(docker.image())) + " shop");
             osmia(node, "service create --name demo sample/demo");
             cluster.awaitRunning("demo", 1);
-            osmia(node, "cluster backup " + backup);
+            osmia(node, "cluster backup --plain " + backup);
             specs = specs(node);
             List<String> tasks = ids(node);
 
