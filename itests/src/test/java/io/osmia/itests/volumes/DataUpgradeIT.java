@@ -3,6 +3,7 @@ package io.osmia.itests.volumes;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.osmia.engines.PrivateDocker;
 import io.osmia.itests.LongTest;
+import io.osmia.itests.harness.AskingAgain;
 import io.osmia.itests.harness.Distribution;
 import io.osmia.itests.harness.NodeLogs;
 import io.osmia.itests.harness.OnDisk;
@@ -88,7 +89,8 @@ class DataUpgradeIT {
         try (VolumeHosts hosts = new VolumeHosts(dir, 2)) {
             hosts.cluster().of(release.launcher());
             HostCluster cluster = hosts.start(JoinTokens::getManager);
-            hosts.osmia("cluster update --heartbeat-period 40s");
+            // The join of the second manager may still begin a new term.
+            AskingAgain.cli(cluster.manager(), "cluster", "update", "--heartbeat-period", "40s");
             hosts.engine(1).post("/volumes/create", "{\"Name\": \"library\"}");
             deploySharing(hosts, release.launcher().toString(), "player");
             Task first = hosts.task("player_app");
